@@ -6,17 +6,17 @@ namespace MesosMock.Simulation.Master;
 /// <see cref="WorkSign"/> links them.</summary>
 internal static partial class WorkLikeness
 {
-    /// <summary>Two tasks that differ in all of these do different work.</summary>
-    public static readonly Func<ClusterTask, string>[] Hints =
-    [
-        AppOf,
-        task => NamePattern.Of(ProgramOf(task)),
-        task => NamePattern.Of(WithoutOwnName(task)),
-    ];
+    /// <summary>A task's name without what marks the instance: a number, an id or a last single
+    /// letter.</summary>
+    public static string AppOf(string name) => name is [.., '-' or '_' or '.', _]
+        ? $"{NamePattern.Of(name[..^1])}*"
+        : NamePattern.Of(name);
 
-    /// <summary>The first word of a task's name, without numbers and ids: <c>web</c> for
-    /// <c>web-2</c>, <c>web-blue</c> and <c>17.web</c>, and nothing for a UUID.</summary>
-    public static string AppOf(ClusterTask task) => string.Concat(NamePattern.Of(task.Info.Name)
+    public static string AppOf(ClusterTask task) => AppOf(task.Info.Name);
+
+    /// <summary>The first word of a task's name: <c>web</c> for <c>web-blue</c> and <c>17.web</c>,
+    /// and nothing for a UUID. It may also be a prefix that all apps have.</summary>
+    public static string FirstWordOf(ClusterTask task) => string.Concat(AppOf(task)
         .SkipWhile(character => !char.IsLetter(character))
         .TakeWhile(char.IsLetter));
 
@@ -32,14 +32,17 @@ internal static partial class WorkLikeness
     /// <summary>A task's program with <c>*</c> for its numbers and ids, such as a port.</summary>
     public static string PatternOf(ClusterTask task) => NumberOrId().Replace(ProgramOf(task), "*");
 
-    public static bool MayBeSame(ClusterTask old, ClusterTask task) =>
-        Array.Exists(Hints, hintOf => hintOf(old) == hintOf(task));
-
-    /// <summary>Makes <c>serve --as ada</c> of the task ada equal to <c>serve --as bob</c> of bob.
-    /// </summary>
-    private static string WithoutOwnName(ClusterTask task) => task.Info.Name is ""
+    /// <summary>Makes <c>serve --as red</c> of the task red equal to <c>serve --as blue</c> of
+    /// blue.</summary>
+    public static string WithoutOwnName(ClusterTask task) => NamePattern.Of(task.Info.Name is ""
         ? ProgramOf(task)
-        : ProgramOf(task).Replace(task.Info.Name, "", StringComparison.Ordinal);
+        : ProgramOf(task).Replace(task.Info.Name, "", StringComparison.Ordinal));
+
+    /// <returns>False if the two tasks certainly do different work.</returns>
+    public static bool MayBeSame(ClusterTask old, ClusterTask task) =>
+        FirstWordOf(old) == FirstWordOf(task)
+        || PatternOf(old) == PatternOf(task)
+        || WithoutOwnName(old) == WithoutOwnName(task);
 
     [GeneratedRegex(@"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{6,}\b|[0-9]+")]
     private static partial Regex NumberOrId();

@@ -88,9 +88,11 @@ public sealed class OtherWorkLawTests
     [InlineData("my-a: sync s3, my-b: b, my-c: c, my-d: sync ec2", Verdict.Weak)]
     [InlineData("web: sleep, api: sleep, db: sleep, mail: sleep", Verdict.Weak)]
     [InlineData("web: sleep, web: sleep, web: sleep, mail: sleep", Verdict.Weak)]
-    [InlineData("ann: run ann, bob: run bob, cy: run cy, di: run di", Verdict.Weak)]
+    [InlineData("red: go red, tan: go tan, sky: go sky, ash: go ash", Verdict.Weak)]
     [InlineData("web-1: , web-2: , web-3: , mail: ", Verdict.Weak)]
     [InlineData("web-1: serve web, web-2: serve web, web-3: serve web, mail: smtp", Verdict.Fail)]
+    [InlineData("my-web-1: run, my-api-2: run, my-db-3: run, my-mail-4: run", Verdict.Weak)]
+    [InlineData("web: run web, web: run web, db: run db, mail: run mail", Verdict.Fail)]
     [InlineData("web: nginx, web: nginx, api: java, mail: smtp", Verdict.Fail)]
     internal void A_task_with_a_new_name_counts_as_far_as_it_is_like_the_lost_one(
         string launches, Verdict expected)

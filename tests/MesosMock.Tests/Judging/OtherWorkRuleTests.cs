@@ -19,12 +19,40 @@ public sealed class OtherWorkRuleTests
     [InlineData($"{Returned}; kill web.1; wait 1; launch api.5; kill api.3", "Pass")]
     [InlineData($"{Cut}; heal; wait 1; {RestartApi}", Needless)]
     [InlineData($"{Cut}; heal; wait 1; kill api.3; wait 1; kill web.1; launch web.4 api.5", "Pass")]
+    [InlineData($"{Returned}; kill web.4; wait 20; agents add; {RestartApi}", "Pass")]
+    [InlineData($"{Cut}; launch web.4; heal; wait 1; kill web.1 api.3; launch api.5", Needless)]
     [InlineData($"tasks force task:web.1 LOST; launch web.4; {RestartApi}", "Pass")]
     public void A_return_is_a_reason_to_kill_one_task_of_its_app(string script, string expected)
     {
         var run = new ScriptedRun().Play("launch web.1 web.2 api.3; wait 20", script, "wait 20");
 
         Assert.Equal(expected, run.Outcome);
+    }
+
+    [Theory]
+    [InlineData("my-web my-api my-web", "kill 2; wait 1; kill 1; launch my-api@4")]
+    [InlineData("web-1 web-2 web-1", "kill 2; wait 1; kill 1; launch web-2@4")]
+    [InlineData("w-1 api-2 w-3", "kill 2; wait 2; kill 1; wait 1; launch api-4@4")]
+    public void The_needless_kill_is_named_whatever_the_names_are(string names, string script)
+    {
+        var weakness = PlayReturn(names, script).Story.Judgement?.Weakness;
+
+        Assert.Equal(ProblemKind.HealthyTaskKilled, weakness?.Kind);
+        Assert.Equal(["2"], weakness?.Tasks);
+    }
+
+    [Theory]
+    [InlineData("w-1 w-2 w-3", "kill 2")]
+    [InlineData("w-1 w-2 spare", "kill 3")]
+    public void A_framework_that_renames_its_tasks_may_kill_another_than_the_returned_one(
+        string names, string script) => Assert.Equal("Pass", PlayReturn(names, script).Outcome);
+
+    [Fact]
+    public void Other_work_may_follow_a_task_that_has_finished()
+    {
+        var run = new ScriptedRun("replicas = 2").Play("launch a.1=x b.2=y; wait 20");
+
+        Assert.Equal("Pass", run.Play("finish a.1; launch mail.3=z; wait 130").Outcome);
     }
 
     [Theory]
@@ -59,5 +87,14 @@ public sealed class OtherWorkRuleTests
         var run = new ScriptedRun().Play($"launch {tasks}; wait 20", script, "wait 130");
 
         Assert.Equal(expected, run.Outcome);
+    }
+
+    /// <summary>The tasks 1 and 2 run, 3 replaces 1, and 1 comes back.</summary>
+    private static ScriptedRun PlayReturn(string names, string script)
+    {
+        var name = names.Split(' ');
+        return new ScriptedRun().Play(
+            $"launch {name[0]}@1 {name[1]}@2; wait 20; agents partition task:1 --detect 1s; wait 2",
+            $"launch {name[2]}@3; wait 10; heal; wait 1; {script}; wait 130");
     }
 }

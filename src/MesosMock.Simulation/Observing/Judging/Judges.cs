@@ -124,7 +124,7 @@ internal sealed class Judges(Simulator simulator)
 
     /// <summary>Nobody waits for an absent framework once it is removed, or another one has come.
     /// </summary>
-    public bool TryForgetAbsentFramework()
+    public bool IsAbsenceFinal()
     {
         if (_watched is not [{ IsAway: true, Judge.Framework: var absent }])
         {
@@ -132,13 +132,7 @@ internal sealed class Judges(Simulator simulator)
         }
 
         var present = simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer);
-        var isOver = present is null ? absent.UnregisteredAt is not null : present.Id != absent.Id;
-        if (isOver)
-        {
-            _watched.Clear();
-        }
-
-        return isOver;
+        return present is null ? absent.UnregisteredAt is not null : present.Id != absent.Id;
     }
 
     /// <summary>What is seen of the tested framework, for people to read.</summary>

@@ -21,7 +21,11 @@ internal sealed class Replacements
     public Replacements(List<ClusterTask> baseline, List<ClusterTask> present, bool isUpgrade)
     {
         _baseline = baseline;
-        _gone = [.. baseline.Except(present).OrderByDescending(NeedsReplacement)];
+
+        // The baseline may have a returned task beside its replacement, and one of them may go.
+        var kept = baseline.Intersect(present).Select(task => task.Replica).ToHashSet();
+        var gone = baseline.Where(task => !kept.Contains(task.Replica));
+        _gone = [.. gone.OrderByDescending(NeedsReplacement)];
         _come = [.. present.Except(baseline)];
         Pair(task => WorkSigns.Of(task, WorkSign.Name).ToString());
         if (_gone is [] || _come.Count == 0)
@@ -31,12 +35,7 @@ internal sealed class Replacements
 
         PairByOwnSigns();
         PairRenamed(isUpgrade);
-        foreach (var hintOf in WorkLikeness.Hints)
-        {
-            var pairs = Pair(hintOf);
-            Uncertain.AddRange(pairs.Where(pair => NeedsReplacement(pair.Old)));
-        }
-
+        PairAlike();
         Missing = [.. _gone.Where(NeedsReplacement).Take(_come.Count)];
     }
 
@@ -68,7 +67,7 @@ internal sealed class Replacements
     {
         if (isUpgrade)
         {
-            Pair(task => NamePattern.Of(task.Info.Name));
+            Pair(WorkLikeness.AppOf);
         }
 
         // For example, worker-4 with "run --id 4" replaces worker-1 with "run --id 1".
@@ -86,6 +85,20 @@ internal sealed class Replacements
 
         bool MayBeRenamed(ClusterTask old) => byName[old.Info.Name].Count() == 1
             && old.Framework.Succession.LastingSign != WorkSign.Name;
+    }
+
+    private void PairAlike()
+    {
+        var pairs = Pair(WorkLikeness.FirstWordOf);
+        pairs.AddRange(Pair(WorkLikeness.PatternOf));
+
+        // If two tasks share a name, names stand for apps, and "run mail" is not like "run web".
+        if (_baseline.DistinctBy(task => task.Info.Name).Count() == _baseline.Count)
+        {
+            pairs.AddRange(Pair(WorkLikeness.WithoutOwnName));
+        }
+
+        Uncertain.AddRange(pairs.Where(pair => NeedsReplacement(pair.Old)));
     }
 
     /// <summary>Takes out the tasks that find a partner with the same key.</summary>

@@ -102,12 +102,6 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
         return Math.Min(extras, killed.Count);
     }
 
-    /// <summary>A name without what marks the instance: a number, an id or a last single letter.
-    /// </summary>
-    private static string AppOf(string name) => name is [.., '-' or '_' or '.', _]
-        ? $"{NamePattern.Of(name[..^1])}*"
-        : NamePattern.Of(name);
-
     private bool IsRecent(Instant? moment) =>
         _since - moment < Steadiness.RecoveryTimeout * simulator.Clock.Speed;
 
@@ -120,14 +114,14 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
             .Union(tasks.Services)
             .Where(task => !_open.Exists(upgrade => upgrade.HasName(task.Info.Name)))
             .OrderBy(task => task.LaunchedAt)
-            .GroupBy(task => AppOf(task.Info.Name));
+            .GroupBy(task => WorkLikeness.AppOf(task.Info.Name));
         return apps.SelectMany(FindInApp).Where(IsNew);
     }
 
     private IEnumerable<Upgrade> FindInApp(IGrouping<string, ClusterTask> app)
     {
         // Beside a single broker-0, a broker-1 with another command is only the next instance.
-        var whole = Upgrade.Find([.. app], name => AppOf(name) == app.Key, Pause);
+        var whole = Upgrade.Find([.. app], name => WorkLikeness.AppOf(name) == app.Key, Pause);
         if (whole is { Old.Count: > 1 })
         {
             return [whole];

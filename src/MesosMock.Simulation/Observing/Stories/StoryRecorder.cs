@@ -549,7 +549,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// recorded.</summary>
     private void PollJudges()
     {
-        if (judges.TryForgetAbsentFramework())
+        if (judges.IsAbsenceFinal())
         {
             _stories.Undecided.ToList().ForEach(StopFollowing);
         }
