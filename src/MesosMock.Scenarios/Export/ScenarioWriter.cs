@@ -97,6 +97,12 @@ internal static class ScenarioWriter
             title += $" (without {earlier})";
         }
 
+        if (steps.Steps.Any(step => step.Moment is { WasAway: true }))
+        {
+            notes.Add("The framework was away, but here it stays; so this may pass with the bug.");
+            title = title is null ? null : $"{title} (without the framework's absence)";
+        }
+
         if (scope.Stories.Any(story => story.HasMoreHits))
         {
             notes.Add("The story is long, so it repeats only the failures of one piece of work.");

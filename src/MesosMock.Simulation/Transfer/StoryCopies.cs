@@ -72,7 +72,10 @@ internal static class StoryCopies
         codec.Number(source?.Staging),
         codec.Number(source?.Starting),
         codec.Number(source?.Running),
-        codec.Flag(source?.IsAcknowledged));
+        codec.Flag(source?.IsAcknowledged))
+    {
+        WasAway = codec.Flag(source?.WasAway),
+    };
 
     private static StoryWait CopyWait(ViewCodec codec, StoryWait? source) => new(
         codec.NumberOrNull(source?.Change),

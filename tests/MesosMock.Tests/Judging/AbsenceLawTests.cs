@@ -84,6 +84,20 @@ public sealed class AbsenceLawTests
         Assert.Equal(Verdict.Pass, next.Verdict);
     }
 
+    [Fact]
+    public void An_export_warns_of_an_absence_that_it_cannot_repeat()
+    {
+        const string Warning = "The framework was away";
+        var stopped = PlayWhileStopped(Forgetful, Remove, seconds: 1);
+        stopped.Wait(80);
+        var disconnected = new HandRun(Forgetful, Options);
+        disconnected.Act(Disconnect, 0);
+        disconnected.Act(Remove, 80);
+
+        Assert.Contains(Warning, stopped.ExportFailed());
+        Assert.DoesNotContain(Warning, disconnected.ExportFailed());
+    }
+
     /// <summary>Stops the framework as in an IDE, and starts it again after a failure.</summary>
     private static HandRun PlayWhileStopped(FrameworkTraits traits, string failure, double seconds)
     {

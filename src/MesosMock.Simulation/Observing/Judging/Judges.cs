@@ -56,6 +56,9 @@ internal sealed class Judges(Simulator simulator)
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
+    /// <inheritdoc cref="WatchedFramework.IsAway"/>
+    public bool IsTestedAway => _watched is [{ IsAway: true }];
+
     /// <inheritdoc cref="Decision.IsLate"/>
     public bool IsLate => _watched.Exists(watched => watched.IsLate);
 

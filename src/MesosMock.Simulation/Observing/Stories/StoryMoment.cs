@@ -10,6 +10,9 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="IsAcknowledged">Whether all status updates were acknowledged.</param>
 internal sealed record StoryMoment(int Staging, int Starting, int Running, bool IsAcknowledged)
 {
+    /// <summary>Whether the framework was away, and no action had caused that.</summary>
+    public bool WasAway { get; init; }
+
     public bool HasStartingTasks => Staging + Starting > 0;
 
     public static StoryMoment Of(Framework framework, Simulator simulator) => new(

@@ -121,7 +121,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         TakeBaselines(info);
         _entriesOfRunningAction = [];
         _firedByAction = null;
-        _moment = judges.Tested is { } tested ? StoryMoment.Of(tested, simulator) : null;
+        _moment = judges.Tested is { } tested
+            ? StoryMoment.Of(tested, simulator) with { WasAway = judges.IsTestedAway }
+            : null;
         _lastOldRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
