@@ -97,7 +97,7 @@ internal static class ScenarioWriter
             title += $" (without {earlier})";
         }
 
-        if (steps.Steps.Any(step => step.Moment is { WasAway: true }))
+        if (steps.LacksAbsence)
         {
             notes.Add("The framework was away, but here it stays; so this may pass with the bug.");
             title = title is null ? null : $"{title} (without the framework's absence)";

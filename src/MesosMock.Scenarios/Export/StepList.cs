@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Export;
@@ -13,6 +14,11 @@ internal sealed class StepList
     // for at most this time.
     private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
 
+    // The time in which the master notices that a killed process has lost its stream.
+    private static readonly TimeSpan StopLead = TimeSpan.FromSeconds(1);
+
+    private readonly List<Absence> _absences;
+    private readonly HashSet<Absence> _repeatedAbsences = [];
     private readonly ExportScope _scope;
     private readonly StartState _start;
     private readonly AgentsByTasks _agents;
@@ -74,6 +80,10 @@ internal sealed class StepList
         var agents = view.Options.Agents.Sum(group => group.Count);
         _agents = new AgentsByTasks(exported, agents, scope.FindBlamedReplicas(view), start);
         _names = new LastingNames(run, view, start, exported, _agents);
+
+        // If the mock runs the process, each stop by the user is an action already.
+        var ofUser = view.Scheduler is null ? run.Absences : [];
+        _absences = [.. ofUser.Where(absence => absence.Closed.Framework == Framework?.Info.Name)];
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
         {
@@ -103,6 +113,9 @@ internal sealed class StepList
     /// <summary>Whether an action on a held event or call is left out of the exported
     /// scenario.</summary>
     public bool LacksMessageChange { get; private set; }
+
+    /// <summary>Whether the framework was away at an action, and no step repeats that.</summary>
+    public bool LacksAbsence { get; private set; }
 
     /// <summary>How long the pauses between the scenario's steps take, in real time.</summary>
     public TimeSpan RealTime { get; private set; }
@@ -147,6 +160,7 @@ internal sealed class StepList
             return;
         }
 
+        RepeatAbsence(action, _stories.GetValueOrDefault(action.Entry.Sequence));
         var step = new WrittenStep(action);
         _steps.Add(step);
         var whyNot = SetLineOrExplain(step, undone);
@@ -185,6 +199,7 @@ internal sealed class StepList
 
     private void AddRepeated(DoneAction action)
     {
+        RepeatAbsence(action, action.Origin);
         var step = new WrittenStep(action) { Story = action.Story };
         if (_steps.LastOrDefault()?.Action.Origin != action.Origin)
         {
@@ -199,6 +214,42 @@ internal sealed class StepList
         }
 
         AdvanceTime(step);
+    }
+
+    /// <summary>Stops the framework before a failure that came while its user had stopped it, as in
+    /// an IDE. A framework that hears of the failure would not need to reconcile.</summary>
+    private void RepeatAbsence(DoneAction failure, ActionStory? story)
+    {
+        if (story?.Moment is not { WasAway: true } moment)
+        {
+            return;
+        }
+
+        var absence = _absences.Find(absence => absence.Covers(story.Sequence));
+        if (absence is null || _scope.IsPreparation(story.Sequence))
+        {
+            LacksAbsence = true;
+            return;
+        }
+
+        // A ratio that was set during the absence may have hit only after it.
+        if (!absence.Covers(failure.Entry.Sequence) || !_repeatedAbsences.Add(absence))
+        {
+            return;
+        }
+
+        var entry = absence.Closed with { Time = failure.Entry.Time + -StopLead };
+        var kill = ActionLines.Parse(SchedulerActions.Kill)!; // the line is a constant
+        var step = new WrittenStep(new(entry, kill, ActionFacts.None))
+        {
+            Line = Step.Restart,
+            Down = absence.Subscribed.Time - entry.Time,
+            Moment = moment,
+        };
+        step.Notes.Add("The framework was away. Delete this step if you had not stopped it.");
+        _steps.Add(step);
+        AdvanceTime(step);
+        RealTime += step.Down;
     }
 
     /// <summary>Whether an action only pauses the cluster for inspection, or resumes it.</summary>

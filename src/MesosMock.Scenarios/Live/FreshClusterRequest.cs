@@ -5,6 +5,9 @@ namespace MesosMock.Scenarios.Live;
 /// </summary>
 internal sealed class FreshClusterRequest : IClusterHost
 {
+    private const string CannotStop =
+        "the mock cannot stop your framework as you did; export the story, and run that";
+
     private readonly TaskCompletionSource<PlayedScenario?> _asked =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -47,12 +50,15 @@ internal sealed class FreshClusterRequest : IClusterHost
             var isOfPlayed = source.Story is { } number && played?.HasMade(number) is true;
             var earlier = isOfPlayed ? played : null;
             var title = source.Story is null ? FindHeading(view) : null;
-            return Replay(new(title ?? scenario.What, scenario.Body)
+            var next = new PlayedScenario(title ?? scenario.What, scenario.Body)
             {
                 IsAboutWeakness = scenario.IsAboutWeakness,
                 LacksMessageChange = earlier?.LacksMessageChange ?? scenario.LacksMessageChange,
                 Repeats = FindRepeated(chosen, earlier, view),
-            });
+            };
+            var lacksProcess =
+                view.Scheduler is null && LiveReplay.Read(next).Scenario is { NeedsProcess: true };
+            return lacksProcess ? CannotStop : Replay(next);
         }
 
         var isUntouched = source.Story is null

@@ -1,3 +1,4 @@
+using MesosMock.Scenarios.Live;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 using static MesosMock.Tests.Judging.AgreementTests;
@@ -8,6 +9,7 @@ namespace MesosMock.Tests.Judging;
 public sealed class AbsenceLawTests
 {
     private const string Remove = "agents remove agent({agent})";
+    private const string Warning = "The framework was away, but here it stays";
 
     // The linter would fail a framework that comes back with a new id.
     private const string Cluster =
@@ -15,6 +17,10 @@ public sealed class AbsenceLawTests
 
     private static readonly MasterServerOptions Options =
         new Row(Bug.None, Fail, "", Cluster).Options;
+
+    // RECON-MISSING would show the bug without any failure.
+    private static readonly MasterServerOptions Unlinted =
+        new Row(Bug.None, Fail, "", Cluster.Replace("SUB-NEW-ID", "RECON-MISSING")).Options;
 
     private static readonly FrameworkTraits Forgetful = new() { Forgets = _ => true };
 
@@ -84,24 +90,73 @@ public sealed class AbsenceLawTests
         Assert.Equal(Verdict.Pass, next.Verdict);
     }
 
-    [Fact]
-    public void An_export_warns_of_an_absence_that_it_cannot_repeat()
+    [SampledTheory(2)]
+    [MemberData(nameof(Failures))]
+    public async Task An_export_stops_the_framework_as_its_user_has(string failure)
     {
-        const string Warning = "The framework was away";
-        var stopped = PlayWhileStopped(Forgetful, Remove, seconds: 1);
-        stopped.Wait(80);
-        var disconnected = new HandRun(Forgetful, Options);
-        disconnected.Act(Disconnect, 0);
-        disconnected.Act(Remove, 80);
+        var run = PlayWhileStopped(new(Bug.NeverReconciles), failure, seconds: 7, Unlinted);
+        var story = run.Wait(200);
 
-        Assert.Contains(Warning, stopped.ExportFailed());
-        Assert.DoesNotContain(Warning, disconnected.ExportFailed());
+        var export = run.Export(story.Sequence);
+        var buggy = await HandRun.PlayAsync(export, Bug.NeverReconciles);
+        var mended = await HandRun.PlayAsync(export, Bug.None);
+
+        Assert.Contains("do = \"restart\"", export);
+        Assert.True(story.Verdict != Verdict.Fail || buggy.Verdict == Verdict.Fail, export);
+        Assert.True(story.Verdict == Verdict.Unclear || mended.Verdict == Verdict.Pass, export);
+    }
+
+    [Fact]
+    public async Task Two_failures_share_a_stop_which_a_replay_without_a_command_cannot_repeat()
+    {
+        var run = new HandRun(new(Bug.NeverReconciles), Unlinted);
+        run.Runner.Stop(isPause: false);
+        run.Wait(20);
+        run.Act(Remove, 2);
+        run.Act(Fail, 200);
+        await run.Runner.ContinueAsync();
+        run.Wait(80);
+
+        var export = run.ExportFailed();
+        var refusal = new FreshClusterRequest().Replay(run.Cluster.View, run.Journal, story: null);
+
+        var stop = Assert.Single(export.Split('\n'), line => line.Contains("do = \"restart\""));
+        Assert.Contains("down = \"203", stop);
+        Assert.DoesNotContain(Warning, export);
+        Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(export, Bug.NeverReconciles)).Verdict);
+        Assert.Contains("cannot stop", refusal);
+    }
+
+    [Fact]
+    public void A_stop_before_the_story_does_not_prevent_its_replay()
+    {
+        var run = PlayWhileStopped(new(), "tasks force task(work-1) FAILED", seconds: 1);
+        run.Wait(30);
+        var story = run.Act("tasks force task(work-1) FAILED", 30).Sequence;
+
+        Assert.Null(new FreshClusterRequest().Replay(run.Cluster.View, run.Journal, story));
+    }
+
+    [Theory]
+    [InlineData(0, false)]
+    [InlineData(80, true)]
+    public void An_export_restarts_no_framework_that_was_only_slow_to_subscribe(
+        double seconds, bool warns)
+    {
+        var run = new HandRun(Forgetful with { ReconnectPause = seconds + 5 }, Options);
+        run.Act(Disconnect, seconds);
+
+        var export = run.Export(run.Act(Remove, 80).Sequence);
+
+        Assert.DoesNotContain("do = \"restart\"", export);
+        Assert.Equal(warns, export.Contains(Warning));
     }
 
     /// <summary>Stops the framework as in an IDE, and starts it again after a failure.</summary>
-    private static HandRun PlayWhileStopped(FrameworkTraits traits, string failure, double seconds)
+    private static HandRun PlayWhileStopped(
+        FrameworkTraits traits, string failure, double seconds, MasterServerOptions? options = null)
     {
-        var run = new HandRun(traits, Options);
+        var run = new HandRun(traits, options ?? Options);
         run.Runner.Stop(isPause: false);
         run.Wait(1);
         run.Act(failure, seconds);
