@@ -41,11 +41,6 @@ internal sealed class PastRun
             }
         }
 
-        // A scenario's time limit runs from its last action, so an idle one would give more time.
-        var amidProblems = view.Stories.SelectMany(story => story.Overlaps).ToHashSet();
-        _actions.RemoveAll(
-            action => action.Facts.ChangesNothing && amidProblems.Contains(action.Entry.Sequence));
-
         FrameworkView[] real =
             [.. view.Frameworks.Concat(view.CompletedFrameworks).Where(known => !known.IsPhantom)];
         IsIdle = real.Length > 0 && !_hasSeenTask && !real.SelectMany(AllTasksOf).Any();

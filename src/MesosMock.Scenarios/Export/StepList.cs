@@ -54,12 +54,13 @@ internal sealed class StepList
         StartState start,
         RepeatedFailures repeated)
     {
+        var idle = new IdleActions(view.Stories);
         bool IsExported(DoneAction action)
         {
             var isChosen = action.IsRepeated
                 || (scope.Includes(action.Entry.Sequence) && !repeated.Replaces(action));
             var isStep = !action.Parsed.Action.Info.IsQuestion && !action.IsOfExpectation;
-            return isChosen && isStep && !IsDebugging(action);
+            return isChosen && isStep && !IsDebugging(action) && !idle.Contains(action);
         }
 
         _scope = scope;

@@ -9,13 +9,15 @@ namespace MesosMock.Tests.Judging;
 public sealed class NoEffectLawTests
 {
     private const string Cluster = $"{Roomy}\nframework.timeout = '20s'";
+    private const string Withhold = "offers withhold agent(S3)";
+    private const string EmptyAgent = "agents gone agent(S0)";
 
     // The catalogue's actions with arguments for which they do nothing.
     private static readonly string[] Idle =
     [
         "heal", "ratio reset", "ratio set task_failed=0;undo", "agents oversubscribe all none",
         "fault add kill.lost --probability 0;heal", "agents reactivate all",
-        "fault add conn.reset --dry-run", "offers withhold agent(S3)",
+        "fault add conn.reset --dry-run", Withhold,
         "fault add kill.lost --armed=false --probability 0;fault arm 1;fault fire 1;fault heal 1",
     ];
 
@@ -41,6 +43,10 @@ public sealed class NoEffectLawTests
     };
 
     public static TheoryData<string> Names => [.. Rows.Keys];
+
+    // An export keeps withheld offers, since they may be why the framework was slow.
+    public static TheoryData<string> IdleLines =>
+        [.. Idle.Except([Withhold]), EmptyAgent, "agents kill agent(S0)", "fault add kill.lost"];
 
     [SampledTheory(3)]
     [MemberData(nameof(Names))]
@@ -80,7 +86,7 @@ public sealed class NoEffectLawTests
     }
 
     [Theory]
-    [InlineData("agents gone agent(S0)")]
+    [InlineData(EmptyAgent)]
     [InlineData("agents kill agent(S0) --detect 4s")]
     public void The_loss_of_an_empty_agent_gives_no_more_time(string line)
     {
@@ -137,14 +143,46 @@ public sealed class NoEffectLawTests
         Assert.Equal(Verdict.Pass, (await PlayAsync(row, text)).Verdict);
     }
 
-    [Fact]
-    public async Task The_export_of_a_slow_recovery_is_weak_without_the_idle_action()
+    [SampledTheory(4)]
+    [MemberData(nameof(IdleLines))]
+    public async Task The_export_of_a_slow_recovery_is_weak_without_the_idle_action(string lines)
     {
-        var run = Play(Rows["slow"], "heal", 4);
+        var run = Play(Rows["slow"], lines, 4);
 
         var export = run.Export(run.Stories[0].Sequence);
 
-        Assert.Equal(Verdict.Weak, (await PlayAsync(Rows["slow"], export)).Verdict);
+        Assert.True((await PlayAsync(Rows["slow"], export)).Verdict == Verdict.Weak, export);
+        Assert.Equal(Verdict.Pass, (await PlayAsync(Rows["just in time"], export)).Verdict);
+    }
+
+    [Theory]
+    [InlineData("slow", false)]
+    [InlineData("just in time", true)]
+    [InlineData("no replacement", true)]
+    [InlineData("a needless kill", true)]
+    public void An_export_keeps_the_loss_of_an_empty_agent_unless_only_time_is_at_stake(
+        string name, bool isKept)
+    {
+        var export = Play(Rows[name], EmptyAgent, 1.1).Export();
+
+        Assert.Equal(isKept, export.Contains("do = \"agents gone"));
+    }
+
+    [Fact]
+    public void An_export_keeps_an_earlier_fault_and_the_heal_that_has_also_ended_an_idle_one()
+    {
+        var row = Rows["slow"];
+        var run = new HandRun(row.Traits, row.Options);
+        run.Act("fault add kill.lost", 1);
+        run.Act(Fail, 1);
+        run.Act("fault add conn.reset --probability 0", 1);
+        run.Act("heal", 30);
+
+        var export = run.Export();
+
+        Assert.Contains("do = \"fault add kill.lost", export);
+        Assert.DoesNotContain("do = \"fault add conn.reset", export);
+        Assert.Contains("do = \"heal", export);
     }
 
     private static Row Late(double seconds, string expected) =>
