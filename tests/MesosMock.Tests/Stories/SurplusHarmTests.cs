@@ -53,6 +53,21 @@ public sealed class SurplusHarmTests
         Assert.Contains(TwoAgents, LiveReplay.Conclude(result).Summary);
     }
 
+    [Theory]
+    [InlineData(BlamedAlone, TwoAgents)]
+    [InlineData(BlamedInPair, null)]
+    public async Task The_panel_learns_of_a_surplus_while_the_run_waits(string line, string? note)
+    {
+        var file = ScenarioReader.Read("a.toml", FileOf(line), ScenarioOverrides.None);
+        var scenario = Assert.IsType<Scenario>(file.Scenario);
+        List<ScenarioProgress> seen = [];
+        var runner = new SimulatedRunner(scenario.Server, new()) { Watcher = seen.Add };
+
+        await runner.PlayAsync(scenario, default);
+
+        Assert.Equal(note, seen.Last(progress => progress.Wait is not null).Surplus);
+    }
+
     [Fact]
     public async Task After_too_many_agents_the_pair_and_the_blamed_task_are_hit_in_turn()
     {
