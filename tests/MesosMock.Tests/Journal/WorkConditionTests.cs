@@ -94,6 +94,52 @@ public sealed class WorkConditionTests
         Holds("missing(task(*)) == 0");
     }
 
+    [Theory]
+    [InlineData(false, false, 1)]
+    [InlineData(true, false, 0)]
+    [InlineData(false, true, 0)]
+    public void Other_work_stands_in_only_for_a_real_task_or_in_an_old_record(
+        bool isReal, bool isOld, int missing)
+    {
+        var cluster = new TestCluster(TestCluster.Options().KeepingTasksRunning() with
+        {
+            RunsTasks = isReal,
+            IsOfRecordUpTo9 = isOld,
+            AgentPort = 5051,
+            WorkDirectory = "/sandboxes",
+        });
+        var framework = cluster.Subscribe(TestCluster.InfoOf("f", null));
+        framework.Acknowledges = true;
+        Launch("web", "nginx", process: 1);
+
+        cluster.Act("tasks force task:web FAILED");
+        Launch("mail", "smtp", process: 2);
+
+        var census = new WorkCensus(cluster.Cluster.Simulator, _ => true);
+        Assert.Equal(missing, census.FindMissing().Count);
+
+        void Launch(string name, string command, int process)
+        {
+            framework.Send(CallType.Revive);
+            cluster.Advance(seconds: 1);
+            var offer = framework.Offers.Last();
+            var task = TestFramework.TaskOf(offer, name) with
+            {
+                Name = name,
+                Command = new() { Value = command },
+                Resources = TestFramework.ResourcesOf($"cpus:0.{process};mem:32"),
+            };
+            framework.Accept(offer, TestFramework.LaunchOf(task));
+            cluster.Advance(seconds: 0);
+            if (isReal)
+            {
+                cluster.Apply(new Command.ProcessStarted(process, 4700 + process));
+            }
+
+            cluster.Advance(seconds: 10);
+        }
+    }
+
     [Fact]
     public void A_task_that_finished_or_that_its_framework_killed_is_not_counted_missing()
     {

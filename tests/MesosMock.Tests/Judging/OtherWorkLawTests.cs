@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Waits;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 using static MesosMock.Tests.Judging.AgreementTests;
@@ -63,6 +64,24 @@ public sealed class OtherWorkLawTests
         Assert.Null(early.TimeToRecover);
         Assert.Equal((2, 3), (line.Running, line.Expected));
         Assert.Equal(expected, run.Wait(50).Verdict);
+    }
+
+    [Theory]
+    [InlineData("never", "fail 1; launch mail@4=smtp", 1)]
+    [InlineData("never", "fail 1; launch web-new@4=other", 0)]
+    [InlineData("never", "fail 1 2; launch api-new@4=other mail@5=smtp", 1)]
+    [InlineData("never", "launch web-new@4=other; fail 1", 1)]
+    [InlineData("10m", "fail 1; launch mail@4=smtp", 0)]
+    public void A_wait_misses_a_lost_service_beside_a_new_app_while_any_job_may_be_a_retry(
+        string runTime, string script, int missing)
+    {
+        // The replacement of db keeps its name, so the master links no task with a new one.
+        var run = new ScriptedRun().Play(
+            $"expect set run_for={runTime}; launch web@1=nginx api@2=java db@0=sql; wait 20",
+            $"fail 0; launch db@3=sql; {script}; wait 5");
+
+        Assert.True(WaitExpression.TryParse($"missing(task(*)) == {missing}", out var wait, out _));
+        Assert.True(wait?.IsMet(run.Hand.Cluster));
     }
 
     [Fact]

@@ -11,6 +11,10 @@ internal sealed class WorkCensus
 {
     public const string NumbersOnly = "numbers only";
 
+    // A new task is compared with so many of the oldest losses, which keeps the cost linear.
+    private const int CandidatesMax = 16;
+
+    private readonly Simulator _simulator;
     private readonly Dictionary<WorkKey, bool> _isPieceByKey = [];
     private readonly List<Piece> _pieces = [];
     private readonly List<ClusterTask> _nameless = [];
@@ -22,6 +26,7 @@ internal sealed class WorkCensus
     /// none.</param>
     public WorkCensus(Simulator simulator, Func<ClusterTask, bool> isMeant, KnownWork? known = null)
     {
+        _simulator = simulator;
         _baseline = known;
         var byName = TasksOf(simulator).Where(isMeant).OrderBy(task => task.LaunchedAt)
             .GroupBy(WorkKey.ByName);
@@ -115,15 +120,15 @@ internal sealed class WorkCensus
         var nameless = _nameless.Select(
             task => new Piece(WorkKey.ById(task) with { Text = task.Id.Value }, [task]));
         var pieces = _pieces.Concat(nameless).ToList();
-        var lost = new Queue<Piece>(pieces.Where(piece => IsLost(piece.Tasks)).OrderBy(EndOf));
+        var lost = pieces.Where(piece => IsLost(piece.Tasks)).OrderBy(EndOf).ToList();
         var newWork = pieces.Select(piece => piece.Tasks[0]).Where(IsNewWork);
-
-        // Nothing shows whether new work is the retry of a job, so it may stand for any lost one.
-        foreach (var launchedAt in newWork.Select(task => task.LaunchedAt).Order())
+        foreach (var task in newWork.OrderBy(task => task.LaunchedAt))
         {
-            if (lost.TryPeek(out var oldest) && EndOf(oldest) <= launchedAt)
+            var replaced = lost.Take(CandidatesMax).FirstOrDefault(
+                piece => EndOf(piece) <= task.LaunchedAt && MayReplace(task, piece.Tasks[^1]));
+            if (replaced is not null)
             {
-                lost.Dequeue();
+                lost.Remove(replaced);
             }
         }
 
@@ -131,6 +136,14 @@ internal sealed class WorkCensus
 
         static Instant EndOf(Piece piece) => piece.Tasks[^1].OverAt ?? piece.Tasks[^1].LaunchedAt;
     }
+
+    /// <summary>Nothing shows whether new work is the retry of a job, so it may stand for any lost
+    /// one. A real task may be a job, too. But mail does not replace the service web, except
+    /// in an old record, whose breakpoints must stop where they did.</summary>
+    private bool MayReplace(ClusterTask task, ClusterTask lost) =>
+        _simulator.Options is { RunsTasks: true } or { IsOfRecordUpTo9: true }
+        || !lost.KeepsRunning(_simulator)
+        || WorkLikeness.MayBeSame(lost, task);
 
     private static IEnumerable<ClusterTask> TasksOf(Simulator simulator)
     {
