@@ -17,6 +17,9 @@ internal sealed class HealthyTasks(Simulator simulator)
 
     // Whether a task is lost, at risk or back, so that some kills and copies are right.
     private bool _hasReasonToKill;
+
+    // A task that came back before the framework was steady may still have its copy.
+    private bool _mayHaveOldCopy;
     private NeedlessKills _kills = new([]);
 
     private long _launchesAtLastPoll;
@@ -48,6 +51,7 @@ internal sealed class HealthyTasks(Simulator simulator)
         _steadyAt = simulator.Now;
         _isInterrupted = false;
         _hasReasonToKill = false;
+        _mayHaveOldCopy = false;
         _kills = new(Tasks);
         _hasHadAction = false;
         _mayReplaceTasks = tasks.Services.Exists(task => task.IsKillAsked);
@@ -95,13 +99,11 @@ internal sealed class HealthyTasks(Simulator simulator)
         }
 
         var needless = _kills.Poll(tasks, framework.Launches);
-
-        // A task that came back before the framework was steady may still have its copy.
-        var mayHaveCopy = (_isInterrupted || copies is not [])
+        _mayHaveOldCopy |= (_isInterrupted || copies is not [])
             && framework.Tasks.Any(NeedlessKills.HasComeBack);
-        _hasReasonToKill |= _kills.HasSeenReturn || mayHaveCopy;
-        var harm = _hasReasonToKill
-            ? DescribeNeedless(presence, needless)
+        _hasReasonToKill |= _kills.HasSeenReturn;
+        var harm = _hasReasonToKill || _mayHaveOldCopy
+            ? DescribeNeedless(presence, needless, FindUnexplained(copies, framework))
             : FindHarmOfInterruption(presence, copies);
         _harm = (Design.ReplacesHealthyTasks ?? KillsByDesign) || Tasks is [] ? null : harm;
         return _harm;
@@ -116,13 +118,21 @@ internal sealed class HealthyTasks(Simulator simulator)
         return _wasUnhealthyAfterKill && framework.Launches != _launchesWhenSteady;
     }
 
+    /// <summary>A <c>web</c> that came back long ago explains no copy of <c>api</c>.</summary>
+    private IReadOnlyList<string> FindUnexplained(IReadOnlyList<string> copies, Framework framework)
+    {
+        var hasReturned = copies.Any(id => framework.Tasks.Find(new(id))?.OverAt is not null);
+        return _hasReasonToKill || hasReturned ? [] : copies;
+    }
+
     /// <summary>Amid other failures a kill may have a reason that the mock does not see, so only
     /// the user's statement makes it fail.</summary>
-    private Problem? DescribeNeedless(Presence presence, List<ClusterTask> killed)
+    private Problem? DescribeNeedless(
+        Presence presence, List<ClusterTask> killed, IReadOnlyList<string> copies)
     {
         string[] ids = [.. killed.Select(task => task.Id.Value)];
         var isSuspect = _isInterrupted || _kills.HasSeenReturn;
-        return isSuspect && DescribeHarm(presence, ids, copies: []) is { } harm
+        return isSuspect && DescribeHarm(presence, ids, copies) is { } harm
             ? harm with { IsFinal = Design.ReplacesHealthyTasks is false }
             : null;
     }

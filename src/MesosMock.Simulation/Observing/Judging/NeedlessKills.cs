@@ -8,6 +8,7 @@ namespace MesosMock.Simulation.Judging;
 internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
 {
     private readonly IReadOnlyList<ClusterTask> _steady = steady;
+    private readonly int _replicas = WorkComparison.CountWork(steady);
 
     // The services that a failure has hit, even if they are well again.
     private readonly HashSet<ClusterTask> _hit = [];
@@ -87,7 +88,7 @@ internal sealed class NeedlessKills(IReadOnlyList<ClusterTask> steady)
             : WorkLikeness.AppOf(task);
 
     /// <summary>A gang or a pod kills its other tasks while one is missing or at risk.</summary>
-    private bool MayRestartGang(IReadOnlyList<ClusterTask> before) => before.Count < _steady.Count
+    private bool MayRestartGang(IReadOnlyList<ClusterTask> before) => before.Count < _replicas
         || before.Any(task => IsAtRisk(task) || !(task.IsKillAsked || Steadiness.IsLive(task)));
 
     private void NoteHits(IReadOnlyList<ClusterTask> before, long launches)

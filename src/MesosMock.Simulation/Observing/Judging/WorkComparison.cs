@@ -41,8 +41,8 @@ internal sealed class WorkComparison
         _isService = isService;
         _steadyAt = simulator.Now;
         Services = tasks.Services;
-        Replicas =
-            tasks.Services.Count(task => !task.IsKillAsked && task.State != TaskState.Killing);
+        Replicas = CountWork(
+            tasks.Services.FindAll(task => !task.IsKillAsked && task.State != TaskState.Killing));
         _launchesAtBaseline = Framework.Launches;
         _launchesSeen = Framework.Launches;
         _agentsCovered = Replicas > 1 && RunsOnEachAgent(tasks) ? Replicas : null;
@@ -135,6 +135,19 @@ internal sealed class WorkComparison
         && (link.IsCertain || (hasSurplus && !link.IsAmbiguous))
             ? [.. returned.Select(task => task.Id.Value)]
             : [];
+
+    /// <summary>Counts a returned task and its certain replacement once, since one must go.
+    /// </summary>
+    public static int CountWork(IReadOnlyList<ClusterTask> services)
+    {
+        var returned = services.Where(NeedlessKills.HasComeBack)
+            .Select(task => task.Replica)
+            .ToHashSet();
+        var pairs = services.Where(task => returned.Contains(task.Replica))
+            .GroupBy(task => task.Replica)
+            .Select(tasks => TaskSuccession.FindReturnedCopy([.. tasks]));
+        return services.Count - pairs.Count(pair => NameCopies(pair, hasSurplus: false) is not []);
+    }
 
     /// <summary>Records that the framework is steady now, so that tasks that ended earlier no
     /// longer count as lost.</summary>
