@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Judging;
 public sealed class ActionEffectTests
 {
     private const string Idle = "fault add kill.lost";
+    private const string ShortLimit = "timeout = '20s'";
 
     [Theory]
     [InlineData("", "agents restart task:api.2 --down 1s", true)]
@@ -93,5 +94,130 @@ public sealed class ActionEffectTests
         run.Play("agents remove task:web.1; wait 1");
 
         Assert.NotEqual(DoubtKind.NotInjected, run.Story.Judgement?.Doubt?.Kind);
+    }
+
+    [Fact]
+    public void A_fault_has_hit_the_tasks_of_its_agents_although_their_updates_are_lost()
+    {
+        var run = new ScriptedRun().Play("launch web.1; fault add update.lost");
+
+        run.Play("fault add agent.gone-by-operator --mode all; wait 1");
+
+        Assert.Equal(DoubtKind.FaultActive, run.Story.Judgement?.Doubt?.Kind);
+    }
+
+    [Fact]
+    public void A_story_does_not_count_a_task_that_its_framework_has_killed()
+    {
+        var run = new ScriptedRun().Play("launch web.1 api.2; wait 12; tasks unhealthy task:web.1");
+
+        run.Play("heal; kill web.1; tasks unhealthy task:api.2; wait 2");
+
+        Assert.Equal(0, run.Hand.Stories[0].TasksHit);
+    }
+
+    [Fact]
+    public void The_return_of_an_empty_agent_restarts_the_time_limit()
+    {
+        var run = new ScriptedRun(ShortLimit).Play("launch web.1; wait 12; fail web.1");
+
+        run.Play("agents kill agent:S0; wait 15; heal; wait 15");
+
+        Assert.NotEqual(Verdict.Fail, run.Hand.Stories[0].Verdict);
+        Assert.Equal(Verdict.Fail, run.Play("wait 15").Hand.Stories[0].Verdict);
+    }
+
+    [Fact]
+    public void A_further_hit_gives_no_more_time_for_a_task_that_is_long_overdue()
+    {
+        var run = new ScriptedRun().Play("launch web.1 api.2; wait 12");
+
+        run.Play("ratio set task_failed=1 --every 20s; wait 60; launch api.3; wait 70");
+
+        Assert.Equal("Fail WorkMissing", run.Outcome);
+    }
+
+    [Fact]
+    public void An_idle_action_does_not_shorten_the_problem_that_an_export_waits_for()
+    {
+        var run = new ScriptedRun().Play("launch web.1; wait 12; fail web.1");
+
+        run.Play("wait 5; heal; wait 5");
+
+        Assert.Equal(TimeSpan.FromSeconds(10), run.Hand.Stories[0].Unmended?.Length);
+    }
+
+    [Fact]
+    public void Outside_a_recovery_even_an_idle_action_ends_a_suggestion()
+    {
+        var run = new ScriptedRun().Play("launch web.1; wait 12; ratio set task_failed=1; wait 10");
+        Assert.NotNull(run.Story.Suggestion);
+
+        run.Play("heal");
+
+        Assert.Null(run.Hand.Stories[0].Suggestion);
+    }
+
+    [Fact]
+    public void A_kill_after_an_idle_action_is_not_taken_for_the_design()
+    {
+        var run = new ScriptedRun().Play("launch web.1 api.2; wait 12");
+        run.Play("heal; kill api.2; wait 1; launch api.3; wait 12");
+
+        run.Play("disconnect; kill web.1; wait 1");
+
+        Assert.Equal("Fail HealthyTaskKilled", run.Outcome);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("launch web.2", true)]
+    public void A_recovery_is_late_only_once_the_work_runs_again(string script, bool isLate)
+    {
+        var run = new ScriptedRun().Play("launch web.1; fail web.1; wait 40", script);
+        var observers = run.Simulator.Observers;
+        var question = new RecoveryQuestion(
+            TimeSpan.Zero, observers.TimeLimits.OfStories, VerdictPolicy.WholeFailure);
+
+        Assert.Equal(isLate, Recovery.Decide(observers.Awaited.History, question).IsLate);
+    }
+
+    [Fact]
+    public void An_undo_whose_tasks_have_ended_is_no_repair()
+    {
+        var run = new ScriptedRun().Play("launch web.1; tasks unhealthy task:web.1");
+
+        run.Play($"kill web.1; launch web.2; undo {run.Story.Sequence}");
+
+        Assert.Null(run.Hand.Stories[0].Repair);
+    }
+
+    [Fact]
+    public void An_undo_that_releases_a_held_event_has_its_own_story() => Assert.Equal(
+        "undo", new ScriptedRun().Play("break event(OFFERS); wait 10; undo").Story.Line);
+
+    [Fact]
+    public void An_undo_has_its_own_story_if_that_of_its_action_has_a_repair()
+    {
+        var run = new ScriptedRun().Play(
+            "agents deactivate agent:S0; agents reactivate agent:S0; agents deactivate agent:S0");
+        var undo = $"undo {run.Hand.Stories[0].Sequence}";
+
+        run.Play(undo);
+
+        Assert.Equal(undo, run.Story.Line);
+    }
+
+    [Theory]
+    [InlineData("fail web.1", true)]
+    [InlineData("agents add", false)]
+    public void Only_a_failure_waits_for_an_absent_framework(string script, bool waits)
+    {
+        var run = new ScriptedRun().Play("launch web.1");
+        run.Hand.Runner.Stop(isPause: false);
+
+        run.Play("wait 1", script, "wait 10");
+
+        Assert.Equal(waits, run.Simulator.Observers.Stories.IsFollowing);
     }
 }

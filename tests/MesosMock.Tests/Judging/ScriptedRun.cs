@@ -27,6 +27,9 @@ internal sealed class ScriptedRun
 
     public HandRun Hand { get; }
 
+    /// <summary>The check of each task; null for none.</summary>
+    public CheckInfo? Check { get; init; }
+
     public Simulator Simulator => Hand.Cluster.Simulator;
 
     public Framework Framework => Simulator.FrameworkTable.Known.Single();
@@ -106,6 +109,7 @@ internal sealed class ScriptedRun
                 AgentId = new(""),
                 Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
                 Command = new() { Value = parts.ElementAtOrDefault(1) ?? "v1" },
+                Check = Check,
             });
         }
 
