@@ -237,6 +237,24 @@ public class LinterTests
         Assert.Empty(cluster.Linter.View.Findings);
     }
 
+    [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public void Finished_jobs_do_not_push_a_crash_loop_out_of_the_memory_of_the_linter()
+    {
+        // The memory is also limited in characters, so long names need fewer jobs.
+        var name = new string('x', 1_000);
+        var ids = string.Join(' ', Enumerable.Range(0, 4_100).Select(i => $"j{i}x"));
+        var story = new LintStory("# with resources=cpus:100;mem:200000", new());
+        story.Do($"F subscribes; F launches {ids} as {name} on S0");
+        story.Do("fault task.crash-loop after=1s target=task(web*)");
+        story.Do("10 times: 4s pass; F launches web.$");
+        Assert.Empty(story.Findings);
+
+        story.Do("ctl tasks force task(j*) FINISHED; 4s pass");
+
+        Assert.Equal(["LAUNCH-NO-PAUSE"], RulesOf(story));
+    }
+
     private static IEnumerable<string> RulesOf(LintStory story) =>
         story.Findings.Select(finding => finding.Rule);
 
