@@ -60,6 +60,36 @@ public sealed class ActionEffectTests
         Assert.Equal(Verdict.Pass, run.Hand.Stories[0].Verdict);
     }
 
+    [Theory]
+    [InlineData("wait 9; launch api.5", Verdict.Weak)]
+    [InlineData("launch api.5; launch a.6=a; launch b.7=b; launch c.8=c; wait 1", Verdict.Pass)]
+    internal void Under_a_ratio_only_its_own_late_task_keeps_a_story_weak_across_the_next_action(
+        string script, Verdict expected)
+    {
+        var run = new ScriptedRun("timeout = '20s'").Play(
+            "launch web.1 api.2; wait 20; ratio set task_failed=1 --every 100s",
+            "launch web.3 api.4; wait 10; fail api.4");
+
+        run.Play(script, "agents add; heal; wait 20");
+
+        Assert.Equal(expected, run.Hand.Stories[1].Verdict);
+    }
+
+    [Theory]
+    [InlineData(1, Verdict.Pass)]
+    [InlineData(40, Verdict.Weak)]
+    internal void The_late_kill_of_a_copy_stays_weak_across_the_next_action(
+        int seconds, Verdict expected)
+    {
+        var run = new ScriptedRun().Play(
+            "launch web.1 api.2; wait 20; agents partition task:web.1 --detect 1s; wait 2",
+            $"launch web.3; wait 10; heal; wait {seconds}; kill web.1; wait 1");
+
+        run.Play("agents add; wait 20");
+
+        Assert.Equal(expected, run.Hand.Stories[0].Verdict);
+    }
+
     [Fact]
     public void A_needless_kill_stays_weak_if_the_next_failure_comes_in_its_calm_time()
     {

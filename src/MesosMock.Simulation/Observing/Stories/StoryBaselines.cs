@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Gives the judges their baselines just before a failure, unless the frameworks are still
 /// recovering from an earlier one.</summary>
-internal sealed class StoryBaselines(KeptStories stories, Judges judges)
+internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulator simulator)
 {
     /// <param name="action">The action; null for a failure of the configuration or an
     /// operator.</param>
@@ -36,10 +36,14 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges)
     /// that its recovery was slow, or that a healthy task was killed.</summary>
     private void KeepWeakVerdicts()
     {
-        // Amid lasting failures, the time since the last calm belongs to no single recovery.
-        var isLate = judges.IsLate && stories.Failing is [];
+        var design = simulator.Options.Design;
+        var timeForPass = Limits.Of(design).Prompt - design.CalmTime;
         foreach (var story in stories.Undecided)
         {
+            // Amid lasting failures, the time since the last calm belongs to no single recovery, so
+            // the story's own tasks must have been late.
+            var took = story.End.Failures.Longest / simulator.Clock.Speed;
+            var isLate = judges.IsLate && (stories.Failing is [] || took > timeForPass);
             if (isLate || story.End.Weakness is not null)
             {
                 story.End.RuleOutPass();

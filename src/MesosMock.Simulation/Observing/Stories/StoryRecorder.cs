@@ -415,7 +415,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         _stories.Undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
-        new StoryBaselines(_stories, judges).Take(action);
+        new StoryBaselines(_stories, judges, simulator).Take(action);
     }
 
     /// <summary>Adds what an action has done before its story could begin.</summary>
