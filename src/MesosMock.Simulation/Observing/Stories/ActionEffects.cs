@@ -66,8 +66,7 @@ internal sealed class ActionEffects(KeptStories stories, Judges judges, Simulato
         }
 
         var isOfTasks = cause.NeedsTask || result.Touched is [{ Kind: TargetKind.Task }, ..];
-        return !cause.HasHitNothing
-            && (isOfTasks || cause.HasReachedFramework || cause.Rules is not []);
+        return !cause.HasHitNothing && (isOfTasks || cause.HasReachedFramework);
     }
 
     /// <summary>A shortage may hinder a framework without causing any message.</summary>

@@ -77,15 +77,15 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             NeedsDemand = info.WithholdsOffers && !endsShortage,
             HasReachedFramework = Role is not (ActionRole.Failure or ActionRole.AgentFailure)
                 || action.Action.Info.Noun == SchedulerActions.Noun,
-            HasReachedTask = HasFailedTasks(rules, agents),
+            HasReachedTask = HasFailedTasks(rules),
         };
         return new(head, cause, simulator);
     }
 
     /// <summary>A removed agent has no tasks left by now, and a framework that is away gets no
     /// update. So the tasks count that the agents had before the action.</summary>
-    private bool HasFailedTasks(IReadOnlyList<FaultRule> rules, List<Agent> agents) => rules is []
-        ? result.Facts.TasksHit > 0 || agents.Exists(agent => agent.Tasks.Count > 0)
+    private bool HasFailedTasks(IReadOnlyList<FaultRule> rules) => rules is []
+        ? result.Facts.TasksHit > 0
         : rules.Any(rule => rule.FailedAgents is { Tasks.Count: > 0 });
 
     private TimeSpan FindLength()
