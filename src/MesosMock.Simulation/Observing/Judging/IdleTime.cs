@@ -89,7 +89,7 @@ internal sealed class IdleTime(Simulator simulator)
     /// <summary>Whether skipping time could hide a lint finding: the linter needs time to report an
     /// ignored update or reservation.</summary>
     private bool MayGetFinding(Framework framework) =>
-        simulator.PendingStatuses.Views.Count > 0
+        simulator.PendingStatuses.Count > 0
         || framework.Tasks.Any(task => !task.Resources.Reserved.IsEmpty);
 
     /// <summary>Whether only the outage is pending. Otherwise no time is skipped: other frameworks
