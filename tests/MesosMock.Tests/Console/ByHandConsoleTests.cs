@@ -124,6 +124,22 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
+    public async Task A_failure_during_a_stop_by_hand_offers_its_export_and_no_replay()
+    {
+        var console = new PlayedConsole(bug: Bug.ExpungesUnknownTasks);
+        console.Run.Runner.Stop(isPause: false);
+        console.Run.Wait(1);
+        console.Run.Act("agents remove agent({agent})", 1);
+        await console.Run.Runner.ContinueAsync();
+
+        var screen = console.Wait(140).Screen;
+
+        Assert.Contains("fail: ", screen);
+        Assert.Contains("E keep as a test", screen);
+        Assert.DoesNotContain("plays this again", screen);
+    }
+
+    [Fact]
     public void A_replay_after_a_reset_first_says_that_the_failure_is_gone()
     {
         _cluster.Simulator.Observers.Scheduler.Origin = new(Resets: 1, EarlierFrameworks: []);
