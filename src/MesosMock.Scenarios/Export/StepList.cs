@@ -17,6 +17,7 @@ internal sealed class StepList
     // The time in which the master notices that a killed process has lost its stream.
     private static readonly TimeSpan StopLead = TimeSpan.FromSeconds(1);
 
+    private readonly List<DoneAction> _jumps;
     private readonly List<Absence> _absences;
     private readonly HashSet<Absence> _repeatedAbsences = [];
     private readonly ExportScope _scope;
@@ -78,6 +79,7 @@ internal sealed class StepList
             .ThenBy(action => action.Entry.Sequence)
             .ToList();
         var exported = actions.FindAll(IsExported);
+        _jumps = exported.FindAll(action => action.Facts.TimeJump > TimeSpan.Zero);
         var agents = view.Options.Agents.Sum(group => group.Count);
         _agents = new AgentsByTasks(exported, agents, scope.FindBlamedReplicas(view), start);
         _names = new LastingNames(run, view, start, exported, _agents);
@@ -239,18 +241,27 @@ internal sealed class StepList
             return;
         }
 
-        var entry = absence.Closed with { Time = failure.Entry.Time + -StopLead };
+        var entry = absence.Closed with { Time = failure.Entry.Time + StopLead.Negate() };
         var kill = ActionLines.Parse(SchedulerActions.Kill)!; // the line is a constant
         var step = new WrittenStep(new(entry, kill, ActionFacts.None))
         {
             Line = Step.Restart,
-            Down = absence.Subscribed.Time - entry.Time,
+            Down = FindDowntime(failure.Entry, absence.Subscribed) + (StopLead / Speed),
             Moment = moment,
         };
         step.Notes.Add("The framework was away. Delete this step if you had not stopped it.");
         _steps.Add(step);
         AdvanceTime(step);
         RealTime += step.Down;
+    }
+
+    /// <summary>The journal has simulated time, but <c>down</c> is real time.</summary>
+    private TimeSpan FindDowntime(JournalEntry from, JournalEntry to)
+    {
+        var jumped = _jumps
+            .Where(jump => from.Sequence < jump.Entry.Sequence && jump.Entry.Sequence < to.Sequence)
+            .Sum(jump => jump.Facts.TimeJump.Ticks);
+        return (to.Time - from.Time - TimeSpan.FromTicks(jumped)) / Speed;
     }
 
     /// <summary>Whether an action only pauses the cluster for inspection, or resumes it.</summary>
@@ -275,7 +286,7 @@ internal sealed class StepList
         }
 
         _stop = null;
-        stop.Down = action.Entry.Time - stop.Action.Entry.Time;
+        stop.Down = FindDowntime(stop.Action.Entry, action.Entry);
         RealTime += stop.Down;
         var ownEnd = stop.Line == Step.Pause ? SchedulerActions.Resume : SchedulerActions.Restart;
         return isUndo || action.Name == ownEnd;

@@ -127,6 +127,23 @@ public sealed class AbsenceLawTests
         Assert.Contains("cannot stop", refusal);
     }
 
+    [Theory]
+    [InlineData(1, "down = \"21")]
+    [InlineData(10, "down = \"2.1s")]
+    public async Task A_stop_lasts_as_long_in_real_time_as_in_its_story(double speed, string down)
+    {
+        var options = Options with { Cluster = Options.Cluster with { Speed = speed } };
+        var run = new HandRun(new(), options);
+        run.Runner.Stop(isPause: false);
+        run.Wait(1);
+        run.Act(Remove, 10);
+        run.Act("time step 1m", 10);
+        await run.Runner.ContinueAsync();
+        run.Wait(10);
+
+        Assert.Contains(down, run.Export());
+    }
+
     [Fact]
     public void A_stop_before_the_story_does_not_prevent_its_replay()
     {
