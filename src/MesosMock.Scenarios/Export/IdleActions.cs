@@ -16,12 +16,12 @@ internal sealed class IdleActions
         var amidSlow = stories.Where(IsOnlySlow)
             .SelectMany(story => story.Overlaps.Where(other => other > story.Sequence))
             .ToHashSet();
-        var byMiss = stories.ToLookup(story => amidSlow.Contains(story.Sequence)
-            && story.Judgement?.Doubt?.Kind == DoubtKind.NotInjected);
+        bool HasMissed(ActionStory story) => amidSlow.Contains(story.Sequence)
+            && story.Judgement?.Doubt?.Kind == DoubtKind.NotInjected;
 
         // One heal may also end a failure that has hit.
-        var needed = byMiss[false].SelectMany(ActionsOf);
-        _missed = [.. byMiss[true].SelectMany(ActionsOf).Except(needed)];
+        var needed = stories.Where(story => !HasMissed(story)).SelectMany(ActionsOf);
+        _missed = [.. stories.Where(HasMissed).SelectMany(ActionsOf).Except(needed)];
     }
 
     public bool Contains(DoneAction action) => _missed.Contains(action.Entry.Sequence)
