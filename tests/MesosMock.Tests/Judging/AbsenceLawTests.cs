@@ -1,4 +1,3 @@
-using MesosMock.Scenarios.Live;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 using static MesosMock.Tests.Judging.AgreementTests;
