@@ -36,7 +36,8 @@ internal static class ReleasedFiles
         ("13fc604", "54537aef9470cc67"),
         ("dbab511", "db1db1bfc4854049"),
         ("3f08835", "f8c40cbb1f99f5f7"),
-        (Cumulative, "eaa2ca9a49a45df7"),
+        ("a2d0276", "93e78ed18413263c"),
+        (Cumulative, "ec707f95155bc021"),
     ];
 
     /// <summary>The same for all folders that have a list of checksums.</summary>
