@@ -216,12 +216,7 @@ internal sealed class ConsoleHost : IDisposable
                 .Init(ConsoleDriver.Choose(OperatingSystem.IsWindows(), OperatingSystem.IsLinux()));
             _gui = gui;
             _hasNarrowedKeys = false;
-            do
-            {
-                _replacesScreen = false;
-                RunScreen(gui);
-            }
-            while (_replacesScreen && !_restartsLibrary && !_isStopped);
+            RunScreens(gui);
         }
         finally
         {
@@ -263,7 +258,6 @@ internal sealed class ConsoleHost : IDisposable
         finally
         {
             _gui = null;
-            _screen = null;
             _terminal.GiveBack(areModesOff);
         }
     }
@@ -291,17 +285,36 @@ internal sealed class ConsoleHost : IDisposable
         }
     }
 
-    private void RunScreen(IApplication gui)
+    /// <summary>The UI library's loop ends with its window, so each new screen needs another.
+    /// </summary>
+    private void RunScreens(IApplication gui)
     {
-        using var screen = new ConsoleScreen(
-            gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
-        _screen = screen;
-        UseMouse(_app.IsMouseOn);
         gui.Iteration += OnTurn;
         gui.LayoutAndDrawComplete += OnDrawn;
-        gui.Run(screen.Window);
-        gui.Iteration -= OnTurn;
-        gui.LayoutAndDrawComplete -= OnDrawn;
+        try
+        {
+            OpenScreen(gui);
+            while (_screen is { } screen && !_restartsLibrary && !_isStopped)
+            {
+                gui.Run(screen.Window);
+            }
+        }
+        finally
+        {
+            _screen?.Dispose();
+            _screen = null;
+        }
+    }
+
+    private ConsoleScreen OpenScreen(IApplication gui)
+    {
+        _replacesScreen = false;
+        _screen?.Dispose();
+        _screen = new ConsoleScreen(
+            gui, _app, _look, WriteFrameTimes, new TerminalOutput(_options.Colors, _terminal));
+        UseMouse(_app.IsMouseOn);
+        _screen.Open();
+        return _screen;
     }
 
     private void Post(Action call) => _calls.Enqueue(call);
@@ -319,7 +332,7 @@ internal sealed class ConsoleHost : IDisposable
 
     private void OnTurn(object? sender, EventArgs<IApplication?> turn)
     {
-        if (_screen is not { } screen)
+        if (_screen is not { } screen || _gui is not { } gui)
         {
             return;
         }
@@ -327,12 +340,18 @@ internal sealed class ConsoleHost : IDisposable
         WaitForWork(screen);
         WatchTerminal(screen);
         RunPostedCalls();
+        if (_replacesScreen)
+        {
+            // The UI library reads keys right after this call, so they must find the new screen.
+            screen = OpenScreen(gui);
+        }
+
         UpdateView(screen);
         ReloadTheme();
         RunIntents();
-        if (_isStopped || _restartsLibrary || _replacesScreen)
+        if (_isStopped || _restartsLibrary)
         {
-            _gui?.RequestStop(screen.Window);
+            gui.RequestStop(screen.Window);
             return;
         }
 

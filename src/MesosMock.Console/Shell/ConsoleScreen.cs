@@ -21,6 +21,7 @@ internal sealed class ConsoleScreen : IDisposable
     private readonly ConsoleApp _app;
     private readonly List<(DialogView View, SessionToken? Session)> _dialogs = [];
     private readonly TerminalOutput _output;
+    private SessionToken? _session;
     private Look _look;
     private Size _size;
     private bool _isFiltering;
@@ -69,6 +70,9 @@ internal sealed class ConsoleScreen : IDisposable
     /// <summary>Whether the UI library has turned on the kitty keyboard protocol.</summary>
     public bool HasKittyKeyboard => _gui.Driver?.KittyKeyboardCapabilities is { IsSupported: true };
 
+    /// <summary>Makes the main window the UI library's top window.</summary>
+    public void Open() => _session = _gui.Begin(Window);
+
     public void UseLook(Look look)
     {
         _look = look;
@@ -108,7 +112,15 @@ internal sealed class ConsoleScreen : IDisposable
         _gui.Mouse.MouseEvent -= OnMouse;
         _gui.Paste -= OnPaste;
         _gui.Driver?.ClearedContents -= OnCleared;
+
+        // The dialogs end first. A window that ends below another stays on the UI library's stack,
+        // and crashes the next layout.
         CloseAfter(0);
+        if (_session is not null)
+        {
+            _gui.End(_session);
+        }
+
         Window.Dispose();
     }
 

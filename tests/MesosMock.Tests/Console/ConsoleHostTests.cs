@@ -1,3 +1,6 @@
+using Terminal.Gui.App;
+using Terminal.Gui.Input;
+
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests the console's UI thread, with the UI library's own screen.</summary>
@@ -64,6 +67,42 @@ public sealed class ConsoleHostTests
         Assert.Equal(["take", "give back", "stop", "take", "give back"], terminal.Calls);
     }
 
+    [Theory]
+    [InlineData('?')]
+    [InlineData(':')]
+    [InlineData('m')]
+    public async Task A_fresh_cluster_may_come_while_a_dialog_is_open(char key)
+    {
+        var terminal = new NotedTerminal();
+        using var host = new ConsoleHost(new ConsoleOptions(), terminal, TimeProvider.System);
+        var turns = 0;
+        terminal.OnTake = () => Application.InstanceInitialized += OnStart;
+
+        host.Start();
+
+        await host.Ended.WaitAsync(Patience.Max);
+        Assert.True(turns > 3);
+
+        // The library raises this event on its own thread only.
+        void OnStart(object? sender, EventArgs<IApplication> start)
+        {
+            Application.InstanceInitialized -= OnStart;
+            start.Value.Iteration += (_, _) => OnTurn(start.Value.Keyboard);
+        }
+
+        void OnTurn(IKeyboard keyboard)
+        {
+            turns++;
+            if (turns == 2)
+            {
+                host.Detach();
+                return;
+            }
+
+            keyboard.RaiseKeyDownEvent(turns <= 3 ? new Key(key) : Key.C.WithCtrl);
+        }
+    }
+
     private sealed class NotedTerminal : ITerminalKeeper
     {
         public List<string> Calls { get; } = [];
@@ -72,8 +111,11 @@ public sealed class ConsoleHostTests
 
         public TaskCompletionSource TookAgain { get; } = new();
 
+        public Action? OnTake { get; set; }
+
         public void Take()
         {
+            OnTake?.Invoke();
             Calls.Add("take");
             if (Breaks)
             {

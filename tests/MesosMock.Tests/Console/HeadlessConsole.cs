@@ -32,13 +32,13 @@ internal sealed class HeadlessConsole : IDisposable
         App = new ConsoleApp(PaneTable.Create, Time);
         _gui = Application.Create(new VirtualTimeProvider()).Init(DriverRegistry.Names.ANSI);
 
-        // Begin draws a frame that no test reads, which takes little time on a small screen.
+        // Open draws a frame that no test reads, which takes little time on a small screen.
         _gui.Driver!.SetScreenSize(1, 1);
         var look = theme is null
             ? new Look(Theme.Plain, ColorDepth.Mono, isAscii)
             : new Look(theme, ColorDepth.TrueColor, isAscii);
         _screen = new ConsoleScreen(_gui, App, look, _ => { });
-        _gui.Begin(_screen.Window);
+        _screen.Open();
         Resize(width, height);
         _screen.Window.Layout();
         Settle();
