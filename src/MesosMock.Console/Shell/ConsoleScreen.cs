@@ -124,7 +124,11 @@ internal sealed class ConsoleScreen : IDisposable
         Window.Dispose();
     }
 
-    private void OnCleared(object? sender, EventArgs arguments) => Window.RedrawAll();
+    private void OnCleared(object? sender, EventArgs arguments)
+    {
+        _output.ForgetScreen();
+        Window.RedrawAll();
+    }
 
     /// <summary>Runs once a frame is complete, since the main window is drawn after all
     /// dialogs.</summary>

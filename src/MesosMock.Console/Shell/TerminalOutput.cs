@@ -17,6 +17,9 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
     private readonly StringBuilder _frame = new();
     private readonly Dictionary<Attribute, string> _sequences = [];
     private HashSet<int> _themeAnsiIndexes = [];
+
+    // What the terminal shows; a cell without a text is unknown.
+    private (string? Text, Attribute? Look)[,] _shown = new (string?, Attribute?)[0, 0];
     private (int Column, int Row)? _pendingCursorMove;
     private bool _isFrameLost;
     private bool _isAscii;
@@ -30,7 +33,11 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
             .Concat(look.Theme.Gradient);
         _themeAnsiIndexes = [.. colors.Where(color => color.IsAnsi).Select(ColorSpace.ToAnsi16)];
         _sequences.Clear();
+        ForgetScreen();
     }
+
+    /// <summary>Lets the next frame write unchanged cells, too.</summary>
+    public void ForgetScreen() => Array.Clear(_shown);
 
     /// <summary>Writes the changed cells to the terminal, so that the UI library has nothing left
     /// to write.</summary>
@@ -42,9 +49,19 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
             return;
         }
 
+        if (_shown.GetLength(0) != buffer.Rows || _shown.GetLength(1) != buffer.Cols)
+        {
+            _shown = new (string?, Attribute?)[buffer.Rows, buffer.Cols];
+        }
+
+        if (_isFrameLost)
+        {
+            ForgetScreen();
+        }
+
         for (var row = 0; row < buffer.Rows; row++)
         {
-            buffer.DirtyLines[row] = Prepare(cells, row);
+            buffer.DirtyLines[row] = Prepare(cells, row) && KeepChangedCells(cells, row);
         }
 
         _frame.Clear();
@@ -88,7 +105,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         output.Append(sequence);
     }
 
-    /// <summary>Returns whether a row must be written. Converts it to ASCII if needed.</summary>
+    /// <summary>Returns whether a row was drawn anew. Converts it to ASCII if needed.</summary>
     private bool Prepare(Cell[,] cells, int row)
     {
         var isDirty = false;
@@ -110,6 +127,36 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         }
 
         return isDirty;
+    }
+
+    /// <summary>The UI library marks each cell that was drawn, and draws a frame anew with any text
+    /// in it. Writing them all takes several kilobytes a second on a steady screen.</summary>
+    /// <returns>Whether a cell of the row must be written.</returns>
+    private bool KeepChangedCells(Cell[,] cells, int row)
+    {
+        var hasChange = false;
+        var isAfterWideCell = false;
+        for (var column = 0; column < cells.GetLength(1); column++)
+        {
+            ref var cell = ref cells[row, column];
+            ref var shown = ref _shown[row, column];
+            var isWide = TextColumns.Of(cell.Grapheme) > 1;
+            if (isWide || isAfterWideCell)
+            {
+                // A terminal erases both halves of a wide character if one is overwritten.
+                shown = default;
+            }
+            else if (cell.IsDirty)
+            {
+                cell.IsDirty = shown.Text != cell.Grapheme || shown.Look != cell.Attribute;
+                shown = (cell.Grapheme, cell.Attribute);
+            }
+
+            isAfterWideCell = isWide;
+            hasChange |= cell.IsDirty;
+        }
+
+        return hasChange;
     }
 
     private void Send(IDriver driver, string text)

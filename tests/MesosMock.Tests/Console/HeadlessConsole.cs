@@ -27,7 +27,11 @@ internal sealed class HeadlessConsole : IDisposable
     private (int Width, int Height) _size;
 
     public HeadlessConsole(
-        int width = 100, int height = 30, bool isAscii = false, Theme? theme = null)
+        int width = 100,
+        int height = 30,
+        bool isAscii = false,
+        Theme? theme = null,
+        ITerminalKeeper? terminal = null)
     {
         App = new ConsoleApp(PaneTable.Create, Time);
         _gui = Application.Create(new VirtualTimeProvider()).Init(DriverRegistry.Names.ANSI);
@@ -37,7 +41,7 @@ internal sealed class HeadlessConsole : IDisposable
         var look = theme is null
             ? new Look(Theme.Plain, ColorDepth.Mono, isAscii)
             : new Look(theme, ColorDepth.TrueColor, isAscii);
-        _screen = new ConsoleScreen(_gui, App, look, _ => { });
+        _screen = new ConsoleScreen(_gui, App, look, _ => { }, new(ColorDepth.TrueColor, terminal));
         _screen.Open();
         Resize(width, height);
         _screen.Window.Layout();
