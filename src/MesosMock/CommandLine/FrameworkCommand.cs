@@ -5,6 +5,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The framework's command, which follows <c>--</c>.</summary>
 internal static class FrameworkCommand
 {
+    public const string PutSeparator = "put -- before your framework's command";
+
     /// <summary>Separates the program's own arguments from the framework's command.</summary>
     /// <returns>The command is null without <c>--</c>, or if no framework is started.</returns>
     public static (IReadOnlyList<string> Own, string[]? Framework) Split(

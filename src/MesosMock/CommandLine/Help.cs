@@ -201,6 +201,12 @@ internal sealed record UsageError(string Problem, string Question = "")
     public static UsageError? Find(ParseResult result)
     {
         var command = result.CommandResult.Command;
+        if (FindProgram(result) is { } program)
+        {
+            return new UsageError(
+                $"unexpected argument \"{program}\"; {FrameworkCommand.PutSeparator}");
+        }
+
         var stray = result.Tokens.FirstOrDefault(token =>
             token.Type == TokenType.Option && !NamesOf(command).Contains(token.Value));
         if (stray is not null)
@@ -256,6 +262,31 @@ internal sealed record UsageError(string Problem, string Question = "")
         return $"{FullNameOf(parent)} {command.Name}";
     }
 
+    /// <summary>The first word of a framework's command that lacks its <c>--</c>; null for none.
+    /// The program's options would else be reported as unknown ones of the mock.</summary>
+    private static string? FindProgram(ParseResult result)
+    {
+        if (result.Errors is [] || result.UnmatchedTokens is not [var word, ..]
+            || word.StartsWith('-') || word.EndsWith(".toml", StringComparison.Ordinal))
+        {
+            return null;
+        }
+
+        var command = result.CommandResult.Command;
+        if (command is not RootCommand)
+        {
+            var isRun = FullNameOf(command) is "run" or GradeCommand.Name or ExploreCommand.Name;
+            return isRun ? word : null;
+        }
+
+        var isPath = word.AsSpan().ContainsAny(@"/\.");
+        var hasPlaceholder = result.UnmatchedTokens.Any(token => token.Contains('{'));
+        var names = command.Subcommands.SelectMany(child => child.Subcommands.Append(child))
+            .Select(child => child.Name);
+        var mayBeCommand = result.Tokens.Count == 1 || NearestName.Suggest(word, names) is not "";
+        return isPath || hasPlaceholder || !mayBeCommand ? word : null;
+    }
+
     private static bool HasBlankValue(ArgumentResult argument) =>
         argument.Tokens.Any(token => string.IsNullOrWhiteSpace(token.Value));
 
@@ -287,9 +318,7 @@ internal sealed record UsageError(string Problem, string Question = "")
                 NearestName.Suggest(token, commands));
         }
 
-        var startsFramework = command.Name is GradeCommand.Name or ExploreCommand.Name;
-        var hint = startsFramework ? "; the framework's command follows --" : "";
-        return new UsageError($"unexpected argument \"{token}\"{hint}");
+        return new UsageError($"unexpected argument \"{token}\"");
     }
 
     private static string DescribeError(ParseError error, Command command)

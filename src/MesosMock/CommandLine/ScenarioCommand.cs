@@ -299,7 +299,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var hasStrayWord = unread.Any(path => !path.EndsWith(".toml", StringComparison.Ordinal));
         if (framework is null && hasStrayWord)
         {
-            yield return "all these words were taken for files; the framework's command follows --";
+            yield return $"all these words were taken for files; {FrameworkCommand.PutSeparator}";
         }
 
         var hasWork = _frameworkOptions.HasWork(line);

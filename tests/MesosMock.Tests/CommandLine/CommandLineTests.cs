@@ -6,6 +6,8 @@ namespace MesosMock.Tests.CommandLine;
 
 public sealed class CommandLineTests
 {
+    private const string PutDashes = "; put -- before your framework's command";
+
     [Theory]
     [InlineData("")]
     [InlineData("run")]
@@ -83,7 +85,7 @@ public sealed class CommandLineTests
             + "grade, explore, ctl, console, stand-ins, doctor, help, completion; "
             + "did you mean \"run\"?")]
     [InlineData("decode", "unknown command \"decode\"; did you mean \"config decode\"?")]
-    [InlineData("run x", "unexpected argument \"x\"", " run")]
+    [InlineData("run x", "unexpected argument \"x\"" + PutDashes, " run")]
     [InlineData(
         "@x",
         "unknown command \"@x\"; known: run, demo, demo-framework, config, replay, scenario, "
@@ -97,6 +99,14 @@ public sealed class CommandLineTests
         + "did you mean \"init\"?", " config")]
     [InlineData("config validate", "\"config validate\" needs FILE", " config validate")]
     [InlineData("config validate a -c b", "the file is given more than once", " config validate")]
+    [InlineData("--like-mesos ./fw {url}", "unexpected argument \"./fw\"" + PutDashes)]
+    [InlineData("./fw", "unexpected argument \"./fw\"" + PutDashes)]
+    [InlineData("--like-mesos fw", "unexpected argument \"fw\"" + PutDashes)]
+    [InlineData("dem {url}", "unexpected argument \"dem\"" + PutDashes)]
+    [InlineData("python3 fw.py --master {url}", "unexpected argument \"python3\"" + PutDashes)]
+    [InlineData("--like-mesos go run .", "unexpected argument \"go\"" + PutDashes, " run")]
+    [InlineData("explore fw --flag", "unexpected argument \"fw\"" + PutDashes, " explore")]
+    [InlineData("run a.toml", "unexpected argument \"a.toml\"", " run")]
     [InlineData("config init a b", "unexpected argument \"b\"", " config init")]
     [InlineData("config init --headless", "unknown option \"--headless\"", " config init")]
     [InlineData("config init --port 3", "unknown option \"--port\"", " config init")]
