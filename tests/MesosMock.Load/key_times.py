@@ -27,14 +27,14 @@ TOUR = [
     ("1", DIALOG, NO_DIALOG),
     ("f", "Press f d to trigger the bug", DIALOG),
     ("d", DIALOG, f"{NO_DIALOG}.*force"),
-    ("o", "o shows its output", "0 Output ─"),
-    ("P", "P 0 removes the bug", DIALOG),
+    ("o", "o for its output", "0 Output ─"),
+    ("P", "P 0 to remove the bug", DIALOG),
     ("0", DIALOG, NO_DIALOG),
-    (".", r"Press \. to play the failure again", "replay|fresh"),
-    ("E", "E keeps it as a test", "keep as a test: force DROPPED"),
+    (".", r"Press \. to replay the failure", "replay|fresh"),
+    ("E", "E to export it as a test", "export as a test: drop task"),
     ("Enter", DIALOG, "Exported from the console"),
     ("Escape", DIALOG, NO_DIALOG),
-    ("q", "E keeps it as a test", DIALOG),
+    ("q", "E to export it as a test", DIALOG),
 ]
 
 

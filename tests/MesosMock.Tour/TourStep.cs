@@ -7,7 +7,7 @@ namespace MesosMock.Tour;
 internal sealed record TourStep(string Offer, string[] Keys, string Result)
 {
     /// <summary>A pattern for the screen on which the tour begins.</summary>
-    public const string TasksRun = "(?s)8 running.*▸● (web|api|db)";
+    public const string TasksRun = "(?s)8 tasks running.*▸● (web|api|db)";
 
     public static IReadOnlyList<TourStep> All { get; } =
     [
@@ -16,9 +16,9 @@ internal sealed record TourStep(string Offer, string[] Keys, string Result)
             "Press f d to trigger the bug",
             ["f", "d"],
             "✖ fail: the process has exited with code 1"),
-        new("o shows its output", ["o"], "(?s)0 Output ─.* at MesosMock.*crashed: unknown state"),
-        new("P 0 removes the bug", ["P", "0"], "The demo has no bug now"),
-        new("Press . to play the failure again", ["."], "✓ replay, pass"),
-        new("E keeps it as a test", ["E"], "keep as a test: force DROPPED"),
+        new("o for its output", ["o"], "(?s)0 Output ─.* at MesosMock.*crashed: unknown state"),
+        new("P 0 to remove the bug", ["P", "0"], "The demo has no bug now"),
+        new("Press . to replay the failure", ["."], "✓ replay, pass"),
+        new("E to export it as a test", ["E"], "export as a test: drop task"),
     ];
 }

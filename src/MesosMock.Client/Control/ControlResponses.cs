@@ -25,6 +25,10 @@ public sealed record ActionReport
     /// <value>Null for no such reason.</value>
     public string? Warning { get; init; }
 
+    /// <summary>The effect in the console's words; null if it has those.</summary>
+    [JsonInclude]
+    internal string? ShownEffect { get; init; }
+
     /// <summary>The targets that the action affected, in a defined order.</summary>
     public IReadOnlyList<ActionTarget> Touched { get; init; } = [];
 

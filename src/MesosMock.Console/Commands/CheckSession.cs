@@ -206,7 +206,7 @@ internal sealed class CheckSession(ConsoleContext context)
 
         if (Playing is not null)
         {
-            return Hint($"{Key} Enter", "cancels the check");
+            return KeyHints.Instruct(($"{Key} Enter", "to cancel the check"));
         }
 
         // Only a user who has just played a check is offered the next one.
@@ -216,8 +216,8 @@ internal sealed class CheckSession(ConsoleContext context)
         }
 
         return Next is { } next
-            ? Hint($"{Key} Enter", $"plays the next check, {next.Id}: {next.Description}")
-            : Hint(Key, "lists the verdicts; all checks that apply here are played");
+            ? KeyHints.Instruct(($"{Key} Enter", $"to play the next check, {next.Id}"))
+            : KeyHints.Instruct((Key, "for the verdicts; all checks that apply here are played"));
     }
 
     /// <summary>The current check in a few words, for the status line; may be empty.</summary>
@@ -232,9 +232,6 @@ internal sealed class CheckSession(ConsoleContext context)
         return ToneText.Of(CheckText.ToneOf(run.State), text);
     }
 
-    private static ToneText Hint(string keys, string text) =>
-        new TextLine().Add(Tone.Key, keys).Add(Tone.Dim, $" {text}").Finish();
-
     /// <summary>A hint on the user's next step in turning a framework's failure into a test; null
     /// for none.</summary>
     private ToneText? SuggestForScheduler()
@@ -246,7 +243,9 @@ internal sealed class CheckSession(ConsoleContext context)
 
         if (Playing is { } playing)
         {
-            return playing.Entry.IsReplay ? Hint($"{Key} Enter", "cancels the replay") : null;
+            return playing.Entry.IsReplay
+                ? KeyHints.Instruct(($"{Key} Enter", "to cancel the replay"))
+                : null;
         }
 
         if (DemoKeys.SuggestFailure(context) is { } failure)
@@ -256,14 +255,13 @@ internal sealed class CheckSession(ConsoleContext context)
 
         if (Current is { Entry.IsReplay: true, State: CheckState.Pass })
         {
-            return Hint(context.KeyOf(GlobalKeys.Export, context.Everywhere), "keeps it as a test");
+            return context.Hints.Offer(ScenarioExport.Hint);
         }
 
         if (Current is { Entry.IsReplay: true, State: CheckState.Unclear or CheckState.Cancelled }
             && view.Scheduler?.State != SchedulerState.Exited)
         {
-            var replayKey = context.KeyOf(SchedulerKeys.Replay, context.Everywhere);
-            return Hint(replayKey, "plays this again");
+            return context.Hints.Offer(SchedulerKeys.ReplayHint);
         }
 
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;
@@ -304,7 +302,7 @@ internal sealed class CheckSession(ConsoleContext context)
     {
         if (Playing is { } other)
         {
-            return $"{CheckText.NameOf(other.Entry)} still plays; {Key} Enter cancels it";
+            return $"{CheckText.NameOf(other.Entry)} still plays; press {Key} Enter to cancel it";
         }
 
         if (check.Obstacle is { } obstacle)
@@ -340,7 +338,7 @@ internal sealed class CheckSession(ConsoleContext context)
         var text = CheckText.TextOf(run);
         if (!context.IsReadOnly && !run.Entry.IsReplay && !run.IsOfCommand && Next is { } check)
         {
-            text += $" · {Key} Enter plays {check.Id}";
+            text += $" · press {Key} Enter to play {check.Id}";
         }
 
         context.Notify(text, CheckText.ToneOf(run.State));

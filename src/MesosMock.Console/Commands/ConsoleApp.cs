@@ -72,6 +72,11 @@ internal sealed partial class ConsoleApp
         {
             successor.Commands.ConfirmQuit(question.Detail);
         }
+        else if (Context.Dialog is not null || IsFiltering)
+        {
+            // The next letters were meant for a menu or a text, and would break the fresh cluster.
+            successor.Context.IgnoreTyping();
+        }
 
         return successor;
     }
@@ -208,10 +213,10 @@ internal sealed partial class ConsoleApp
                 ShowResult(result);
                 break;
             case ReplyContent.Refusal { Reason: var refusal }:
-                Context.Refuse(line, refusal.Message);
+                Context.Refuse(refusal.Message);
                 break;
             default:
-                Context.Refuse(line, reply.Body);
+                Context.Refuse(reply.Body);
                 break;
         }
     }
@@ -219,7 +224,7 @@ internal sealed partial class ConsoleApp
     public void CompleteWrite(Intent.Write write, string place)
     {
         var effect = $"✓ {write.What} written into {place}";
-        Context.Show(new LastAction($"write {write.Path}", effect, Undo: "", IsRefused: false)
+        Context.Show(new LastAction(effect, Undo: "", IsRefused: false)
         {
             UndoLine = Context.UndoLine,
         });
@@ -273,7 +278,7 @@ internal sealed partial class ConsoleApp
         Context.Send(new Intent.UseMouse(IsMouseOn));
         Context.Notify(IsMouseOn
             ? "mouse clicks go to the console"
-            : $"mouse clicks go to the terminal, to select text; {KeyOf("mouse")} switches back");
+            : $"the mouse selects text in the terminal; press {KeyOf("mouse")} to switch back");
     }
 
     public void ExplainSelecting() => Context.Notify(
@@ -285,8 +290,8 @@ internal sealed partial class ConsoleApp
         if (!Context.Facts.CanSuspend)
         {
             Context.Notify(
-                $"not suspended, because no shell could resume the mock; {KeyOf(GlobalKeys.Undo)} "
-                    + "undoes an action",
+                "not suspended, because no shell could resume the mock; press "
+                    + $"{KeyOf(GlobalKeys.Undo)} to undo an action",
                 Tone.Lost);
         }
         else if (Context.Facts.IsRemote || WasSuspendJustAsked())
@@ -321,11 +326,12 @@ internal sealed partial class ConsoleApp
         var noun = action?.Name == BreakActions.Step ? "time" : action?.Noun;
         if (noun != "time")
         {
-            var name = action?.Name ?? "the last action";
+            var name = action?.Title.TrimEnd('…') ?? "the last action";
             _lastUndoable = result.UndoAction is null ? null : (result.Sequence, name);
         }
 
-        var echo = EchoOf(result with { Effect = ShortenEffect(result, parsed) }, noun);
+        var effect = result.ShownEffect ?? ShortenEffect(result, parsed);
+        var echo = EchoOf(result with { Effect = effect }, noun);
         Context.Show(Context.Heal.OnResult(echo, isHeal: parsed?.Action is HealAllAction));
     }
 
@@ -343,11 +349,10 @@ internal sealed partial class ConsoleApp
     {
         var key = KeyOf(GlobalKeys.Undo);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
-        var line = noun == "undo" ? "undo" : ShortNames.Of(result.Line);
         var effect = result.Warning is { } warning
             ? $"{ThemeMarks.Changing} {ShortId.Words(warning)}"
             : $"✓ {remark}{ShortId.Words(Context.WithLabels(result.Effect))}";
-        var echo = new LastAction(line, effect, Undo: "", IsRefused: false)
+        var echo = new LastAction(effect, Undo: "", IsRefused: false)
         {
             IsOfTime = noun == "time",
         };
@@ -358,7 +363,7 @@ internal sealed partial class ConsoleApp
         {
             return echo with
             {
-                Undo = $"{key} undoes {name}",
+                Undo = $"press {key} to undo \"{name}\"",
                 UndoLine = $"undo {earlier}",
                 Undoes = earlier,
             };
@@ -369,11 +374,9 @@ internal sealed partial class ConsoleApp
             return echo;
         }
 
-        var isHarmless = ActionCatalogue.Read(result.Line, out _) is { Danger: Danger.None };
-        var heals = result.Undo != UndoKind.Exact && !isHarmless;
         return echo with
         {
-            Undo = heals ? $"{key} heals" : $"{key} undoes",
+            Undo = $"press {key} to undo",
             UndoLine = $"undo {result.Sequence} --if-last",
             Undoes = result.Sequence,
         };

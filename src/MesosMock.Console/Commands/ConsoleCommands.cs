@@ -194,7 +194,7 @@ internal sealed class ConsoleCommands(
     {
         var panes = deck.Panes.Select(pane => new PaletteEntry(
             pane.Title.ToLowerInvariant(),
-            "pane; add /words to filter it",
+            "opens this pane",
             pane.FindOwnKey() ?? ""));
         var selector = deck.Focused.SelectedSelector;
         PaletteEntry[] actions =
@@ -210,7 +210,7 @@ internal sealed class ConsoleCommands(
             {
                 IsHidden = context.Facts.IsRemote,
             },
-            new(ScenarioExport.Command, "writes the run as a test", KeyOf(GlobalKeys.Export))
+            new(ScenarioExport.Command, "exports the run as a test", KeyOf(GlobalKeys.Export))
             {
                 Keywords = "save, regression test",
             },

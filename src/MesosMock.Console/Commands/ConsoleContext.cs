@@ -166,9 +166,8 @@ internal sealed class ConsoleContext(TimeProvider time)
             _undoCheckedAt = time.GetTimestamp();
         }
 
-        var text = echo.Undo.Length > 0 ? $"{echo.Effect} · {echo.Undo}" : echo.Effect;
         var tone = echo.IsRefused ? Tone.Failed : Tone.Running;
-        Note = new Toast(text, tone, time.GetTimestamp())
+        Note = new Toast(echo.Effect, tone, time.GetTimestamp())
         {
             IsEcho = true,
         };
@@ -203,11 +202,11 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
     }
 
-    public void Refuse(string line, string reason)
+    public void Refuse(string reason)
     {
         Heal.OnRefusal();
         var effect = $"{ThemeMarks.Failed} {RefusalText.Of(WithLabels(reason))}";
-        Show(new LastAction(ShortNames.Of(line), effect, Undo: "", IsRefused: true));
+        Show(new LastAction(effect, Undo: "", IsRefused: true));
     }
 
     /// <inheritdoc cref="ViewLabels.In"/>
@@ -245,8 +244,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Suggest(Suggestion suggestion)
     {
         Suggestion = suggestion;
-        Notify($"{suggestion.Reason}; {KeyOf(GlobalKeys.Suggested, Everywhere)} {suggestion.Text}",
-            Tone.Changing);
+        var key = KeyOf(GlobalKeys.Suggested, Everywhere);
+        Notify($"{suggestion.Reason}; press {key} to {suggestion.Text}", Tone.Changing);
     }
 
     /// <summary>Runs the suggested action. If the user has seen it, only an irreversible one needs
@@ -421,7 +420,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         if (IsReadOnly)
         {
             var command = Hints.OfCommand("readonly off");
-            var way = Facts.IsReadOnly ? "" : $"; {command} enables actions";
+            var way = Facts.IsReadOnly ? "" : $"; type {command} to enable actions";
             Notify($"the console is read-only{way}", Tone.Lost);
         }
 
@@ -430,7 +429,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     /// <summary>Asks for confirmation before an action line runs, unless the cluster would refuse
     /// it.</summary>
-    private void Ask(
+    public void Ask(
         string line, Func<Action, Question> createQuestion, ChaosRequest? request = null)
     {
         if (RefusesChanges())
@@ -449,7 +448,7 @@ internal sealed class ConsoleContext(TimeProvider time)
             if (reasons is [{ } reason, ..] && _dialogs.Contains(question))
             {
                 _dialogs.Remove(question);
-                Refuse(line, reason);
+                Refuse(reason);
             }
         }
 
@@ -465,7 +464,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         {
             { Undo: UndoKind.None } => "This cannot be undone.",
             { UndoWarning: { } describe } => describe(key),
-            _ => $"{key} ends the action; tasks that have ended do not return.",
+            _ => $"You can undo this with {key}, but tasks that have ended do not return.",
         };
         return new Question(title, $"{subject}\n{warning}", accept) { IsFinal = true };
     }

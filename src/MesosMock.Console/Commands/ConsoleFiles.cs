@@ -23,7 +23,7 @@ internal static class ConsoleFiles
             or ArgumentException or NotSupportedException)
         {
             // Only report the write error, since the user can choose another file.
-            app.Context.Refuse($"write {write.Path}", error.Message);
+            app.Context.Refuse(error.Message);
         }
     }
 
@@ -45,6 +45,7 @@ internal static class ConsoleFiles
             if (scenario is not null && problem.Length == 0)
             {
                 UserFile.Create(place, Encoding.UTF8.GetBytes(scenario.Text));
+                app.Context.Verdicts.MarkExported(source);
                 ScenarioExport.Complete(scenario, place, app.Context);
                 return;
             }
@@ -56,6 +57,6 @@ internal static class ConsoleFiles
             problem = error is UnauthorizedAccessException ? "permission denied" : error.Message;
         }
 
-        app.Context.Refuse($"export {source.Path}", problem);
+        app.Context.Refuse(problem);
     }
 }

@@ -40,7 +40,7 @@ internal abstract record Intent
 }
 
 /// <summary>The last action's effect, or why it was refused, as shown above the footer.</summary>
-internal sealed record LastAction(string Line, string Effect, string Undo, bool IsRefused)
+internal sealed record LastAction(string Effect, string Undo, bool IsRefused)
 {
     /// <summary>The line that undoes this action only, not later actions of other users.</summary>
     public string UndoLine { get; init; } = "undo";

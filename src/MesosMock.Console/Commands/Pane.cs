@@ -13,9 +13,6 @@ internal abstract class Pane(char number, string title)
 
     public string Title => title;
 
-    /// <summary>The pane's title in a tab when the full titles do not fit.</summary>
-    public virtual string ShortTitle => title;
-
     /// <summary>This pane's key bindings, the most important first.</summary>
     public IReadOnlyList<KeyBinding> Bindings => field ??= [.. CreateBindings()];
 
@@ -37,7 +34,7 @@ internal abstract class Pane(char number, string title)
     /// <summary>Whether the pane currently has a tab.</summary>
     public virtual bool IsListed => true;
 
-    /// <summary>Whether the pane should get the larger part of a screen that it shares.</summary>
+    /// <summary>Whether the parts that share the screen with the pane should keep small.</summary>
     public virtual bool NeedsManyRows => false;
 
     /// <summary>The pane's search text; null if its rows cannot be filtered.</summary>
@@ -135,6 +132,9 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
 
     /// <summary>The height up to which the detail area grows in a tall pane.</summary>
     public virtual int DetailRowsMax => 12;
+
+    /// <summary>The rows of the list that the detail area must leave in sight.</summary>
+    public virtual int RowsBeforeDetail => 0;
 
     /// <summary>Whether the detail area fills most of the pane's height.</summary>
     public bool IsDetailed { get; protected set; }

@@ -25,9 +25,9 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     public Pane Board => panes[0];
 
-    /// <summary>The list that was opened last; initially a list that follows new events.</summary>
+    /// <summary>The list that was opened last; initially that of the offers.</summary>
     public ListPane List { get; private set; } =
-        panes.OfType<ListPane>().First(pane => pane.Follows);
+        panes.OfType<ListPane>().First(pane => pane.Targets == TargetKind.Offer);
 
     public ScreenLayout Layout { get; private set; }
 
@@ -131,6 +131,10 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
             _ => 2,
         };
         summaryRows += hasOlderFailure ? 1 : 0;
+        if (Focused is ListPane { NeedsManyRows: true })
+        {
+            summaryRows = Math.Min(summaryRows, 1);
+        }
 
         // A note must neither move nor cover the board's agents. It takes its rows from the parts
         // below the board, or else takes only the board's last line.

@@ -5,77 +5,72 @@ namespace MesosMock.Console.Commands;
 
 /// <summary>A row of the ratios pane.</summary>
 /// <param name="Name">The row's name in the list.</param>
-/// <param name="Key">The row's name in action lines; empty for the remaining ratio.</param>
+/// <param name="Key">The row's name in action lines.</param>
 /// <param name="Meaning">The meaning of the value, used as the title of its form.</param>
 /// <param name="Effect">What the value does, in sentences.</param>
 internal sealed record RatioRow(string Name, string Key, string Meaning, string Effect)
 {
     private static readonly RatioRow AgentInterval = new(
-        "agents fail every", "agent_interval", "time between two draws of agent failures",
-        "After each such interval, the five ratios above decide which agents fail.");
+        "agent ratios apply every", "agent_interval", "time between two draws of agent failures",
+        "After each such interval, the five ratios of agents decide which agents fail.");
 
     private static readonly RatioRow LossInterval = new(
-        "resources lost every", "resources_interval", "time between two losses of resources",
-        "After each such interval, the agents lose the share of free resources above.");
+        "resources are lost every", "resources_interval", "time between two losses of resources",
+        "After each such interval, the agents lose that ratio of their free resources.");
 
     private static readonly RatioRow[] AgentShares =
     [
-        OfAgentFailure("agents killed", "agent_killed", "die", "They never return."),
-        OfAgentFailure("agents partitioned", "agent_partitioned", "are partitioned",
-            "Their tasks run on, out of the master's reach, until they return."),
-        OfAgentFailure("agents restarted", "agent_restarted", "restart",
-            "Their processes go away and come back."),
-        OfAgentFailure("agents with a new id", "agent_new_id", "get a new id",
+        OfAgentFailure("are killed", "agent_killed", "They never return."),
+        OfAgentFailure("are partitioned", "agent_partitioned",
+            "Their tasks keep running, out of the master's reach, until they return."),
+        OfAgentFailure("restart", "agent_restarted", "Their processes stop, and come back."),
+        OfAgentFailure("get a new id", "agent_new_id",
             "They return as new agents, without their tasks."),
-        OfAgentFailure("agents gone", "agent_gone", "are marked gone",
-            "Their tasks end, and they never return."),
+        OfAgentFailure("are marked gone", "agent_gone", "Their tasks end, and they never return."),
     ];
 
     /// <summary>The six task outcome ratios that share 100%.</summary>
     public static IReadOnlyList<RatioRow> Shares { get; } =
     [
-        OfTaskEnd("FAILED", "task_failed", TaskState.Failed),
-        OfTaskEnd("DROPPED", "task_dropped", TaskState.Dropped) with
-        {
-            Effect = "This share of the launched tasks is DROPPED before it starts.",
-        },
-        OfTaskEnd("LOST", "task_lost", TaskState.Lost),
-        OfTaskEnd("GONE", "task_gone", TaskState.Gone),
-        OfTaskEnd("GONE_BY_OPERATOR", "task_gone_by_operator", TaskState.GoneByOperator),
-        OfTaskEnd("UNREACHABLE", "task_unreachable", TaskState.Unreachable),
+        OfTaskEnd("task_failed", TaskState.Failed),
+        OfTaskEnd("task_dropped", TaskState.Dropped) with { Whole = "launches" },
+        OfTaskEnd("task_lost", TaskState.Lost),
+        OfTaskEnd("task_gone", TaskState.Gone),
+        OfTaskEnd("task_gone_by_operator", TaskState.GoneByOperator),
+        OfTaskEnd("task_unreachable", TaskState.Unreachable),
     ];
-
-    /// <summary>The row of TASK_FINISHED, which gets what the other outcome ratios leave of
-    /// 100%.</summary>
-    public static RatioRow Rest { get; } = new(
-        "= FINISHED", "", "share of tasks that finish",
-        "The jobs that none of the ratios above fails end as FINISHED.")
-    {
-        State = TaskState.Finished,
-    };
 
     /// <summary>Ratio of tasks that fail with TASK_ERROR at launch.</summary>
     public static RatioRow Error { get; } = new(
-        "ERROR (at launch)", "task_error", "share of launches that end as ERROR",
-        "The master refuses this share of the launches with TASK_ERROR.")
+        "tasks get ERROR at launch", "task_error", "ratio of launches that get TASK_ERROR",
+        "The master refuses this ratio of the launches with TASK_ERROR.")
     {
         ShortName = "ERROR",
+        Whole = "launches",
     };
 
-    /// <summary>The rows by what they are about. In each group, ratios come before times.</summary>
-    public static IReadOnlyList<RatioGroup> Groups { get; } =
+    /// <summary>The ratios of tasks and of agents, which are in sight together.</summary>
+    public static IReadOnlyList<RatioRow> First { get; } =
     [
-        new("tasks", [.. Shares, Rest, Error, .. OtherTaskRows()]),
-        new("agents", [.. AgentShares, AgentInterval, .. AgentDelays()]),
-        new("resources", ResourceRows()),
+        .. Shares,
+        Error,
+        new("LOST tasks come back", "task_lost_recovered", "ratio of lost tasks that run again",
+            "This ratio of the tasks that a ratio has made LOST reports RUNNING again later.")
+        {
+            Whole = "lost tasks",
+        },
+        .. AgentShares,
     ];
 
-    public static IReadOnlyList<RatioRow> All { get; } = [.. Groups.SelectMany(one => one.Rows)];
+    public static IReadOnlyList<RatioRow> All { get; } =
+        [.. First, .. AgentTimes(), .. TaskSettings(), .. ResourceRows()];
 
-    public RatioGroup Group => Groups.First(group => group.Rows.Contains(this));
-
-    /// <summary>The name without its explanation.</summary>
+    /// <summary>The name of the state alone, for a ratio of tasks.</summary>
     public string ShortName { get; private init; } = Name;
+
+    /// <summary>What a ratio is a part of, unless it also hits services; empty for other rows.
+    /// </summary>
+    public string Whole { get; private init; } = "";
 
     /// <summary>The task state whose ratio this row shows; null for other rows.</summary>
     public TaskState? State { get; private init; }
@@ -89,7 +84,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
 
     public bool IsOfResources { get; } = EmulationSettings.Find(Key) is { IsOfResources: true };
 
-    public bool IsShare => State is not null && this != Rest;
+    public bool IsShare => State is not null;
 
     public bool IsInterval => this == AgentInterval || this == LossInterval;
 
@@ -103,76 +98,87 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
         }
     }
 
-    private static RatioRow OfTaskEnd(string name, string key, TaskState state) => new(
-        name, key, $"share of tasks that end as {name}",
-        $"This share of the jobs ends as {name}; services only if you give an interval.")
+    private static RatioRow OfTaskEnd(string key, TaskState state)
     {
-        State = state,
+        var name = TaskStateText.WordOf(state);
+        var jobs = state == TaskState.Dropped ? "launches" : "jobs";
+        return new(
+            $"tasks get {name}", key, $"ratio of tasks that get TASK_{name}",
+            $"This ratio of the {jobs} gets TASK_{name}. When you set it, the same ratio of the "
+                + $"running services gets it now, and again every {ServiceRatio.UsualInterval}.")
+        {
+            State = state,
+            ShortName = name,
+            Whole = "jobs",
+        };
+    }
+
+    private static RatioRow OfAgentFailure(string verb, string key, string effect) => new(
+        $"agents {verb}", key, $"ratio of agents that {verb} in each interval",
+        $"The ratio of the agents that {verb} in each interval. {effect}")
+    {
+        Interval = AgentInterval,
+        Whole = "agents",
     };
 
-    private static RatioRow OfAgentFailure(string name, string key, string verb, string effect) =>
-        new(
-            name, key, $"share of agents that {verb} in each interval",
-            $"The share of the agents that {verb} in each interval. {effect}")
-        {
-            Interval = AgentInterval,
-        };
-
-    private static RatioRow[] OtherTaskRows() =>
+    private static RatioRow[] AgentTimes() =>
     [
-        new("recovery of LOST", "task_lost_recovered", "share of lost tasks that run again",
-            "This share of the tasks that a ratio has made LOST reports RUNNING again later."),
-        new("delay: staging", "delay_task_staging", "time from a launch to STAGING",
+        AgentInterval,
+        new("agents are unreachable after", "delay_agent_detected",
+            "time until a failed agent is unreachable",
+            "The master notices after this time that an agent has failed."),
+        new("an agent's outage lasts", "delay_agent_return", "time until a failed agent returns",
+            "A failed agent that can return does so after this time."),
+        new("agents first register after", "delay_agent_registration",
+            "time until agents register, at the next start",
+            "At the mock's next start, the agents register only after this time."),
+    ];
+
+    private static RatioRow[] TaskSettings() =>
+    [
+        new("tasks are STAGING after", "delay_task_staging", "time from a launch to STAGING",
             "A launched task is STAGING after this time."),
-        new("delay: starting", "delay_task_starting", "time from STAGING to STARTING",
+        new("tasks are STARTING after", "delay_task_starting", "time from STAGING to STARTING",
             "A staging task is STARTING after this time."),
-        new("delay: next state", "delay_task_next_state", "time to RUNNING, and then to the end",
+        new("tasks are RUNNING after", "delay_task_next_state",
+            "time to RUNNING, and then to the end",
             "A starting task is RUNNING after this time. It then runs as long again, unless a "
                 + "task rule says how long."),
-        new("delay: recovery", "delay_task_lost_recovered", "time until a lost task runs again",
+        new("LOST tasks come back after", "delay_task_lost_recovered",
+            "time until a lost task runs again",
             "A lost task that recovers is RUNNING again after this time."),
         new("send TASK_STAGING", "send_task_staging", "whether STAGING is sent as an update",
             "If this is on, frameworks get an update for STAGING. A real master sends none."),
-        new("follow capabilities", "follow_capabilities",
+        new("LOST unless PARTITION_AWARE", "follow_capabilities",
             "whether a lack of PARTITION_AWARE means LOST",
             "If this is on, a framework without PARTITION_AWARE gets LOST in place of DROPPED, "
                 + "GONE and UNREACHABLE, as from a real master."),
     ];
 
-    private static RatioRow[] AgentDelays() =>
-    [
-        new("delay: agent missed", "delay_agent_detected", "time until the master misses an agent",
-            "The master notices after this time that an agent has failed."),
-        new("delay: agent back", "delay_agent_return", "time until a failed agent returns",
-            "A failed agent that can return does so after this time."),
-        new("delay: registration", "delay_agent_registration",
-            "time until agents register, at the next start",
-            "At the mock's next start, the agents register only after this time."),
-    ];
-
     private static RatioRow[] ResourceRows() =>
     [
-        new("resources lost", "resources_lost", "share of free resources lost in each interval",
-            "This share of the free resources vanishes in each interval, for a while.")
+        new("free resources are lost", "resources_lost",
+            "ratio of free resources lost in each interval",
+            "This ratio of the free resources vanishes in each interval, for a while.")
         {
             Interval = LossInterval,
+            Whole = "free resources",
         },
         LossInterval,
-        new("delay: resources back", "delay_resources_return", "time until resources are back",
+        new("resources return after", "delay_resources_return", "time until resources are back",
             "Lost resources are offered again after this time."),
-        new("competitors", "competitors", "number of frameworks that compete for offers",
-            "This many simulated frameworks take offers away from yours."),
-        new("competitor CPUs", "competitor_cpus", "CPUs that each competitor wants; 0 for all",
+        new("competing frameworks", "competitors", "number of frameworks that compete for offers",
+            "This many simulated frameworks compete with yours for offers."),
+        new("CPUs that each one wants", "competitor_cpus",
+            "CPUs that each competitor wants; 0 for all",
             "Each competitor wants this many CPUs; with 0, all that it is offered."),
-        new("competitor memory", "competitor_mem", "MB that each competitor wants; 0 for all",
+        new("MB that each one wants", "competitor_mem", "MB that each competitor wants; 0 for all",
             "Each competitor wants this many MB; with 0, all that it is offered.")
         {
             Step = 128,
         },
     ];
 }
-
-internal sealed record RatioGroup(string Name, IReadOnlyList<RatioRow> Rows);
 
 /// <summary>Ratios to set together: percentages of <see cref="RatioRow.Shares"/>, then of
 /// ERROR.</summary>
@@ -197,7 +203,7 @@ internal sealed record RatioPreset(char Letter, string Name, int[] Percents)
             var count = Percents.Count(percent => percent > 0);
             if (count == 0)
             {
-                return "every task finishes";
+                return "no task fails";
             }
 
             var largest = Values.OrderByDescending(share => share.Value)

@@ -13,6 +13,9 @@ internal sealed class RatioValues(TimeProvider time)
     private readonly Dictionary<string, RatioValue> _values = [];
     private readonly HashSet<RatioRow> _locked = [];
 
+    // The ratios whose interval for services the user has deleted.
+    private readonly HashSet<RatioRow> _sparingServices = [];
+
     // The values that the ratios had before the user began to edit the selected row.
     private readonly Dictionary<string, RatioValue> _valuesBeforeEdit = [];
     private ClusterView? _view;
@@ -26,16 +29,8 @@ internal sealed class RatioValues(TimeProvider time)
     public bool[] Locks => [.. RatioRow.Shares.Select(_locked.Contains)];
 
     /// <summary>The ratio of a row from 0 to 1; null for a delay or a switch.</summary>
-    public double? ShareOf(RatioRow row)
-    {
-        if (row == RatioRow.Rest)
-        {
-            var remaining = Whole - Shares.Sum();
-            return remaining / (double)Whole;
-        }
-
-        return _values.GetValueOrDefault(row.Key) is RatioValue.Share share ? share.Value : null;
-    }
+    public double? ShareOf(RatioRow row) =>
+        _values.GetValueOrDefault(row.Key) is RatioValue.Share share ? share.Value : null;
 
     /// <summary>The ratio of a row as an integer, where <see cref="Whole"/> is 100%.</summary>
     public int WholeOf(RatioRow row) => (int)Math.Round((ShareOf(row) ?? 0) * Whole);
@@ -45,13 +40,12 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>A value for display; ratios in percent.</summary>
     public static string TextOf(RatioValue value) => value switch
     {
-        RatioValue.Share share => $"{share.Value * 100:0.00}",
+        RatioValue.Share share => $"{share.Value * 100:0.##}%",
         RatioValue.Switch { IsOn: var isOn } => isOn ? "on" : "off",
         _ => value.ToString(),
     };
 
-    /// <summary>A row's value; null for the ratio that gets the rest of 100%, and for a setting
-    /// that an older mock lacks.</summary>
+    /// <summary>A row's value; null for a setting that an older mock lacks.</summary>
     public RatioValue? ValueOf(RatioRow row) => _values.GetValueOrDefault(row.Key);
 
     public void Update(ClusterView view)
@@ -118,6 +112,13 @@ internal sealed class RatioValues(TimeProvider time)
         return found.Every is { } every ? DurationText.Format(every) : "";
     }
 
+    /// <summary>The interval that an edit gives a ratio; empty for none, and null if the ratio
+    /// cannot end services. Without one, a framework of services would notice nothing.</summary>
+    public string? ProposeInterval(RatioRow row) =>
+        IntervalOf(row) is "" && !_sparingServices.Contains(row)
+            ? ServiceRatio.UsualInterval
+            : IntervalOf(row);
+
     /// <summary>The permanent value that a ratio gets when its temporary value expires.</summary>
     public string LastingOf(RatioRow row) => TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
 
@@ -177,7 +178,7 @@ internal sealed class RatioValues(TimeProvider time)
     {
         var takenByOthers = row.CompetingRatios.Sum(WholeOf);
         var raise = context.KeyOf("raise", context.PaneBindings());
-        var hint = row.IsShare ? $"{raise} takes from the others" : "lower another one first";
+        var hint = row.IsShare ? $"press {raise} to take from the others" : "lower another first";
         var room = Whole - takenByOthers;
         var fitting = Math.Clamp(value, 0, room);
         var isAtLimit = WholeOf(row) == room;
@@ -188,12 +189,18 @@ internal sealed class RatioValues(TimeProvider time)
         }
 
         context.Remark = fitting < value ? $"limited to what was left; {hint}" : "";
-        SetValue(row, ToShare(fitting), context);
+        var share = ToShare(fitting);
+        if (share != _values[row.Key] || AddsServices(row, fitting))
+        {
+            Act([(row, share)], context);
+        }
     }
 
     public void Set(IEnumerable<(RatioRow Row, int Value)> values, ConsoleContext context)
     {
-        var changed = values.Where(change => change.Value != WholeOf(change.Row)).ToArray();
+        var changed = values
+            .Where(one => one.Value != WholeOf(one.Row) || AddsServices(one.Row, one.Value))
+            .ToArray();
         if (changed.Length == 0)
         {
             context.Notify("no change", Tone.Lost);
@@ -221,6 +228,10 @@ internal sealed class RatioValues(TimeProvider time)
         }
     }
 
+    /// <summary>Whether a ratio has spared the services so far, and would hit them now.</summary>
+    private bool AddsServices(RatioRow row, int value) =>
+        value > 0 && ProposeInterval(row) != IntervalOf(row);
+
     private void SetFromText(
         RatioRow row, string text, string span, string every, ConsoleContext context)
     {
@@ -228,13 +239,21 @@ internal sealed class RatioValues(TimeProvider time)
         {
             if (!RatioText.TryParse(text.TrimEnd('%') + "%", out var share))
             {
-                context.Refuse($"ratio set {row.Key}", $"{text} is not a percentage");
+                context.Refuse($"{text} is not a percentage");
                 return;
             }
 
             var value = (int)Math.Round(share * Whole);
-            var keepsInterval = every == (IntervalOf(row) ?? "");
-            if (span.Length == 0 && keepsInterval)
+            if (every is "")
+            {
+                _sparingServices.Add(row);
+            }
+            else
+            {
+                _sparingServices.Remove(row);
+            }
+
+            if (span.Length == 0 && every == (ProposeInterval(row) ?? ""))
             {
                 Set(row, value, context);
                 return;
@@ -303,8 +322,10 @@ internal sealed class RatioValues(TimeProvider time)
 
         var pairs = changes.Select(
             change => KeyValuePair.Create(change.Row.Key, change.Value.ToString()));
-        var every = changes.Select(change => IntervalOf(change.Row))
-            .FirstOrDefault(interval => !string.IsNullOrEmpty(interval));
-        context.Act(ActionRequest.ToLine("ratio set", targets: null, pairs) + EveryOption(every));
+        var hitting = changes.Where(change => change.Value is RatioValue.Share { Value: > 0 });
+        var interval = hitting.Select(change => ProposeInterval(change.Row))
+            .FirstOrDefault(one => !string.IsNullOrEmpty(one));
+        var line = ActionRequest.ToLine("ratio set", targets: null, pairs);
+        context.Act(line + EveryOption(interval));
     }
 }

@@ -24,8 +24,7 @@ internal static class RestartHints
         // A fresh cluster has no story, so the key that needs the story comes first.
         if (context.Checks.Current is { Entry.IsReplay: true, State: CheckState.Pass })
         {
-            return SchedulerKeys.Hint(
-                context, (GlobalKeys.Export, "keeps it as a test"), ResetKeys.Hint);
+            return context.Hints.Offer(ScenarioExport.Hint, ResetKeys.Hint);
         }
 
         if (HasFailureToReplay(view))
@@ -35,8 +34,8 @@ internal static class RestartHints
 
         if (isStopped)
         {
-            return new TextLine().Add(Tone.Text, $"Start it again at {context.Sources.Url}  ")
-                .Add(SchedulerKeys.Hint(context, ResetKeys.Hint))
+            return new TextLine().Add(Tone.Text, $"Start it again at {context.Sources.Url}. ")
+                .Add(context.Hints.Offer((ResetKeys.Name, "to start over")))
                 .Finish();
         }
 

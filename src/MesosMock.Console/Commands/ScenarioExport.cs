@@ -5,8 +5,14 @@ internal static class ScenarioExport
 {
     public const string Command = "scenario export";
 
-    private const string OneStory = "story";
+    private const string OneStory = "this one";
+
+    // Versions up to 0.10.0 take this word for one story.
+    private const string ReleasedOneStory = "story";
     private const string WholeRun = "all";
+
+    public static readonly (string Name, string Text) Hint =
+        (GlobalKeys.Export, "to export it as a test");
 
     /// <summary>Runs a typed export command; without a file name it opens the export
     /// form.</summary>
@@ -24,7 +30,7 @@ internal static class ScenarioExport
                 Send(Unquote(path), marked, story: null, context);
                 break;
             default:
-                context.Refuse($"scenario {rest}", $"allowed here: {Command} FILE");
+                context.Refuse($"allowed here: {Command} FILE");
                 break;
         }
     }
@@ -39,25 +45,25 @@ internal static class ScenarioExport
 
         var scope = marked.Count > 0 ? "the marked" : "all";
         return new Form(
-            $"export {scope} actions as a scenario",
+            $"export {scope} actions as a test",
             [CreateFileField()],
             texts => Send(texts[0], marked, story: null, context));
     }
 
     public static Form FormOf(StoryChoice story, ConsoleContext context)
     {
-        var help = $"{OneStory}: with the faults of that time; {WholeRun}: every action so far";
-        FormField[] fields = [CreateFileField(), new("actions", help, OneStory)];
-        return new Form($"keep as a test: {story.Title}", fields, texts =>
+        var help = $"{OneStory}, or {WholeRun} for every failure so far";
+        FormField[] fields = [CreateFileField(), new("which failures", help, OneStory)];
+        return new Form($"export as a test: {story.Title}", fields, texts =>
         {
             var scope = texts[1].ToLowerInvariant();
-            if (scope is not (OneStory or WholeRun))
+            if (scope is not (OneStory or ReleasedOneStory or WholeRun))
             {
-                context.Refuse(Command, $"actions: allowed are {OneStory} and {WholeRun}");
+                context.Refuse($"which failures: type \"{OneStory}\" or \"{WholeRun}\"");
                 return;
             }
 
-            long? number = scope == OneStory ? story.Sequence : null;
+            long? number = scope == WholeRun ? null : story.Sequence;
             Send(texts[0], marked: new HashSet<long>(), number, context);
         });
     }
@@ -66,7 +72,7 @@ internal static class ScenarioExport
     /// it.</summary>
     public static void Complete(ScenarioText scenario, string place, ConsoleContext context)
     {
-        context.Show(new LastAction("export", $"✓ {scenario.RunLine}", Undo: "", IsRefused: false)
+        context.Show(new LastAction($"✓ {scenario.RunLine}", Undo: "", IsRefused: false)
         {
             UndoLine = context.UndoLine,
         });
@@ -92,11 +98,11 @@ internal static class ScenarioExport
     {
         if (context.View is not { } view || context.Sources.Journal is not { } journal)
         {
-            context.Refuse(Command, "no data from the server yet");
+            context.Refuse("no data from the server yet");
         }
         else if (path.Length == 0)
         {
-            context.Refuse(Command, "the name of the file is missing");
+            context.Refuse("the name of the file is missing");
         }
         else
         {

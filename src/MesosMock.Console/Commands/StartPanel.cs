@@ -18,8 +18,9 @@ internal static class StartPanel
         if (view.Scheduler is { } scheduler)
         {
             yield return ToneText.Of(Tone.Text, $"{scheduler.Command} has not subscribed yet");
-            yield return new TextLine().Add(Tone.Key, KeyOf(SchedulerKeys.Output))
-                .Add(Tone.Dim, $" shows its output; {{url}} in a command stands for {url}")
+            yield return new TextLine()
+                .Add(context.Hints.Offer((SchedulerKeys.Output, "for its output")))
+                .Add(Tone.Dim, $" {{url}} in a command stands for {url}")
                 .Finish();
             yield break;
         }
@@ -69,8 +70,8 @@ internal static class StartPanel
                 Tone.Changing, $"  {ThemeMarks.Changing} the framework has not subscribed yet; ");
         var output = SchedulerKeys.ChooseOutputKey(context);
         return new TextLine().Add(symptom)
-            .Add(Tone.Key, context.KeyOf(output, context.Everywhere))
-            .Add(Tone.Dim, " shows its output")
+            .Add(Tone.Dim, "press ").Add(Tone.Key, context.KeyOf(output, context.Everywhere))
+            .Add(Tone.Dim, " for its output")
             .Finish();
     }
 

@@ -6,7 +6,7 @@ namespace MesosMock.Console.Commands;
 /// terminal, the other parts are dropped first.</summary>
 internal static class StatusLine
 {
-    private const string ReadOnly = " RO ";
+    private const string ReadOnly = " read-only ";
 
     // A status line that is too wide drops its parts, highest rank first. It keeps these ranks.
     private const int Essential = 0;
@@ -30,12 +30,19 @@ internal static class StatusLine
             parts.RemoveAll(part => part.Rank == highest);
         }
 
+        // What is active matters more than the count of passes or of warnings.
+        if (WidthOf(parts) > room)
+        {
+            parts = parts.ConvertAll(part => part with { Text = part.Brief ?? part.Text });
+        }
+
         // If the status line is still too wide, one summary replaces the last outages, faults and
         // ratios.
         if (WidthOf(parts) > room && parts.Exists(part => part.IsActive))
         {
             var all = app.Context.View?.ActiveChanges ?? [];
-            var summary = $"{all.Count} active: {app.KeyOf(GlobalKeys.ActiveChanges)} lists them";
+            var key = app.KeyOf(GlobalKeys.ActiveChanges);
+            var summary = $"press {key} for {Counts.Of(all.Count, "active fault")}";
             var hasFailure = all.Any(item => ActiveChangeText.ToneOf(item) == Tone.Failed);
             var tone = hasFailure ? Tone.Failed : Tone.Changing;
             parts.Add(new Part(Summary, ToneText.Of(tone, summary)));
@@ -108,14 +115,18 @@ internal static class StatusLine
         if (BreakKeys.FindStopped(context) is { } stopped)
         {
             var key = context.KeyOf(BreakKeys.Name, context.Everywhere);
-            var hint = $"{key} opens {stopped.Message.Describe().Type}";
+            var hint = $"press {key} to open {stopped.Message.Describe().Type}";
             parts.Add(new Part(Rank: 2, ToneText.Of(Tone.Changing, hint)));
         }
 
         var checkRank = context.Checks.Playing is null ? 4 : Essential;
         parts.Add(new Part(checkRank, context.Checks.Summarize()));
-        parts.Add(new Part(Essential, context.Verdicts.Count()));
-        parts.Add(new Part(Essential, LintOf(view.Lint)));
+        parts.Add(new Part(Essential, context.Verdicts.Count())
+        {
+            Brief = context.Verdicts.Count(onlyWorst: true),
+        });
+        var findings = view.Lint.From(Severity.Warning).CountBy(row => row.Severity).ToList();
+        parts.Add(new Part(Essential, LintOf(findings)) { Brief = LintOf(findings.Take(1)) });
         parts.Add(new Part(Rank: 8, ToneText.Of(Tone.Dim, CountsOf(view))));
         parts.RemoveAll(part => part.Text.Text.Length == 0);
         return parts;
@@ -142,7 +153,9 @@ internal static class StatusLine
         var listed = view.ListedAgents.Count;
         var agents = registered < listed ? $"{registered:N0}/{listed:N0}" : $"{registered:N0}";
         var noun = listed == 1 ? "agent" : "agents";
-        return $"{Counts.Of(view.Frameworks.Count, "framework")}  {agents} {noun}";
+        var count = view.Frameworks.Count;
+        var frameworks = count > 0 ? $"{Counts.Of(count, "framework")}  " : "";
+        return $"{frameworks}{agents} {noun}";
     }
 
     /// <summary>The clock comes first in the status line, since it explains why nothing else
@@ -196,14 +209,14 @@ internal static class StatusLine
         };
     }
 
-    private static ToneText LintOf(LintView lint)
+    private static ToneText LintOf(IEnumerable<KeyValuePair<Severity, int>> counts)
     {
         var line = new TextLine();
-        foreach (var (severity, count) in lint.From(Severity.Warning).CountBy(row => row.Severity))
+        foreach (var (severity, count) in counts)
         {
-            var prefix = line.Span.Length == 0 ? "lint " : " ";
+            var prefix = line.Span.Length == 0 ? "lint: " : ", ";
             line.Add(FindingText.ToneOf(severity), prefix)
-                .Add(FindingText.SignOf(severity)).AddCount(count);
+                .Add(Counts.Of(count, Severities.NameOf(severity)));
         }
 
         return line.Finish();
@@ -215,5 +228,8 @@ internal static class StatusLine
     private sealed record Part(int Rank, ToneText Text)
     {
         public bool IsActive { get; init; }
+
+        /// <summary>A shorter text for a narrow line; null for none.</summary>
+        public ToneText? Brief { get; init; }
     }
 }

@@ -13,6 +13,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     // The newest story needs its head, a step, its verdict and a hint.
     private const int NewsRowsMin = 4;
     private const string Separator = " · ";
+    private const string Earlier = "earlier:";
 
     // A passed story keeps its steps for this long after its verdict.
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(15);
@@ -22,6 +23,14 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     /// <summary>Whether the panel needs a row for a failure beside the newest story.</summary>
     public bool HasOlderFailure => FindOlderFailures() is not [];
+
+    /// <summary>The key of the list is offered once there is more than the panel shows.</summary>
+    public string Title => Context.Verdicts.All.Count switch
+    {
+        0 => "Next step",
+        1 => "What followed",
+        _ => $"What followed ─ press {app.KeyOf(GlobalKeys.Stories)} for all verdicts",
+    };
 
     private ConsoleContext Context => app.Context;
 
@@ -56,9 +65,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         foreach (var entry in failures.TakeLast(height).Reverse())
         {
             var others = rows.Count == height - 1 ? failures.Count - height : 0;
-            var more = others > 0 ? $"+{others} more; " : "";
-            var hint = ToneText.Of(Tone.Dim, $" ({more}{app.KeyOf(GlobalKeys.Stories)} opens it)");
-            var text = new TextLine().Add((entry.Verdict with { Prefix = entry.Number }).Body)
+            var hint = ToneText.Of(Tone.Dim, others > 0 ? $" (and {others} more)" : "");
+            var text = new TextLine().Add((entry.Verdict with { Prefix = Earlier }).Body)
                 .Add(Tone.Dim, Separator + entry.Title).Finish();
             var whole = _fitter.Fit(new TextLine().Add(text).Add(hint).Finish());
             var cut = (_fitter with { Width = _fitter.Width - hint.Columns }).Cut(text);
@@ -120,7 +128,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         if (!hasStories && lines.Count == 0)
         {
             var start = Context.IsReadOnly
-                ? ToneText.Of(Tone.Dim, "no action has a story yet")
+                ? ToneText.Of(Tone.Dim, StoryText.NoneYet)
                 : SuggestStart();
             return [.. (Context.Checks.Suggest() ?? start).Wrap(size.Width, wrap)];
         }
@@ -183,7 +191,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
         var moves = Context.Hints.Moves;
         return ToneText.Of(
-            Tone.Text, $"Break something: select with {moves}, then press one of the keys below.");
+            Tone.Text, $"Select a task with {moves}, and press a key below.");
     }
 
     /// <returns>The newest story if its suggestion is the panel's hint; else null. The hints about
@@ -251,9 +259,9 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         List<ToneText> lines = [.. StepLines.Cut(WriteWarnings(view, size.Width), size.Height)];
         if (size.Height > 2 && WriteLaunchReasons(view, size.Width).Count() > size.Height)
         {
-            lines[^1] = new TextLine().Add(Tone.Dim, "… ")
+            lines[^1] = new TextLine().Add(Tone.Dim, "… press ")
                 .Add(Tone.Key, app.KeyOf(RowKeys.Describe))
-                .Add(Tone.Dim, " on the framework or an agent has the rest").Finish();
+                .Add(Tone.Dim, " on the framework or an agent for the rest").Finish();
         }
 
         return lines;
@@ -364,7 +372,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private List<ToneText> Summarize(StoryEntry entry, int height)
     {
         var verdict = entry is { Run: null, Story: { } story } ? VerdictOf(story) : entry.Verdict;
-        var rows = _fitter.Fit(verdict with { Prefix = entry.Number }, height);
+        var isNewest = ReferenceEquals(entry, Context.Verdicts.Current[^1]);
+        var rows = _fitter.Fit(verdict with { Prefix = isNewest ? "" : Earlier }, height);
         if (entry.Run is null && rows[^1].Columns + Separator.Length < _fitter.Width)
         {
             rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, Separator + entry.Title).Finish();
@@ -397,13 +406,13 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
         Context.SuggestingStory = story.Sequence;
         var line = new TextLine()
-            .Add(Tone.Changing, $"  {suggestion.Reason}; ")
+            .Add(Tone.Changing, $"  {suggestion.Reason}; ").Add(Tone.Text, "press ")
             .Add(Tone.Key, app.KeyOf(GlobalKeys.Suggested))
-            .Add(Tone.Text, $" {suggestion.Text}");
+            .Add(Tone.Text, $" to {suggestion.Text}");
         if (story.LacksRunTime)
         {
             line.Add(", or ").Add(Tone.Key, app.KeyOf(ExpectationKeys.Name))
-                .Add(Tone.Text, " lets the tasks finish");
+                .Add(Tone.Text, " to let the tasks finish");
         }
 
         return line.Finish();

@@ -20,7 +20,7 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
     private List<ToneText> WritePrompt(SchedulerView scheduler, bool isPaused)
     {
         var pauseKey = context.KeyOf("pause", context.Everywhere);
-        var clock = isPaused ? "time stands still" : $"{pauseKey} stops time";
+        var clock = isPaused ? "time stands still" : $"press {pauseKey} to stop time";
         var text = $"  {ThemeMarks.Changing} the framework waits in a debugger "
             + $"at {scheduler.Prompt}; {clock}";
         List<ToneText> lines =

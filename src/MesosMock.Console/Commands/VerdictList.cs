@@ -10,6 +10,7 @@ internal sealed class VerdictList
     public const int EarlierMax = 50;
 
     private readonly HashSet<StoryId> _opened = [];
+    private readonly HashSet<StoryId> _exported = [];
     private StoryEntry[] _current = [];
     private List<StoryEntry> _earlier = [];
     private ClusterView? _view;
@@ -23,6 +24,13 @@ internal sealed class VerdictList
     /// <summary>The failures that must stay in sight, the oldest first.</summary>
     public IReadOnlyList<StoryEntry> Unopened => [.. All.Where(IsUnopened)];
 
+    /// <summary>The failed and weak entries of this cluster that no export has.</summary>
+    public IReadOnlyList<StoryEntry> Unexported =>
+    [
+        .. _current.Where(entry => entry.State is CheckState.Fail or CheckState.Weak
+            && entry.Story is not null && !IsExported(entry)),
+    ];
+
     public void Update(ClusterView view, IReadOnlyList<CheckRun> runs)
     {
         var entries = StoryEntry.ListAll(view, runs);
@@ -32,6 +40,7 @@ internal sealed class VerdictList
         if (view.Origin?.Resets > _view?.Origin?.Resets)
         {
             _earlier = [];
+            _exported.Clear();
         }
         else if (_view is { } before)
         {
@@ -61,30 +70,50 @@ internal sealed class VerdictList
         }
     }
 
+    /// <summary>Notes the stories that an export has.</summary>
+    public void MarkExported(ScenarioSource source)
+    {
+        _exported.UnionWith(source.View.Stories.Where(IsInExport).Select(story => story.Id));
+
+        bool IsInExport(ActionStory story) => source.Story is { } chosen
+            ? story.Sequence == chosen || (IsPlayed(chosen) && IsPlayed(story.Sequence))
+            : source.Marked.Count == 0 || source.Marked.Contains(story.Sequence);
+
+        bool IsPlayed(long action) => source.View.Played is { } played
+            && action >= played.FirstEntry && action <= played.LastEntry;
+    }
+
     /// <summary>The same entry in the newest snapshot; null if it is gone.</summary>
     public StoryEntry? FindNewest(StoryEntry entry) => _current.FirstOrDefault(other =>
         entry.Run is { } run
             ? other.Run?.Number == run.Number && !_earlier.Contains(entry)
             : other.Run is null && other.Story?.Id == entry.Story?.Id);
 
-    /// <summary>Such as <c>✓ 3  ✖ 1</c>; empty without a verdict.</summary>
-    public ToneText Count()
+    /// <summary>Such as <c>verdicts: 3 passed, 1 failed</c>; empty without a verdict.</summary>
+    public ToneText Count(bool onlyWorst = false)
     {
-        CheckState[] states =
-            [CheckState.Pass, CheckState.Weak, CheckState.Unclear, CheckState.Fail];
-
+        (CheckState State, string Word)[] words =
+        [
+            (CheckState.Pass, "passed"), (CheckState.Weak, "weak"),
+            (CheckState.Unclear, "unclear"), (CheckState.Fail, "failed"),
+        ];
         var line = new TextLine();
-        foreach (var state in states)
+        var counts = All.CountBy(entry => entry.State).ToDictionary();
+        var present = words.Where(one => counts.ContainsKey(one.State));
+        foreach (var (state, word) in onlyWorst ? present.TakeLast(1) : present)
         {
-            if (All.Count(entry => entry.State == state) is var count and > 0)
-            {
-                var gap = line.Span.Length == 0 ? "" : "  ";
-                line.Add(CheckText.ToneOf(state), $"{gap}{CheckText.SignOf(state)} {count:N0}");
-            }
+            var head = line.Span.Length == 0 ? "verdicts: " : ", ";
+            line.Add(Tone.Dim, head).Add(CheckText.ToneOf(state), $"{counts[state]:N0} {word}");
         }
 
         return line.Finish();
     }
+
+    /// <summary>The export of a story also stands for its replay.</summary>
+    private bool IsExported(StoryEntry entry) =>
+        entry.Parts.Any(story => _exported.Contains(story.Id))
+        || (entry.Run is { Entry.IsReplay: true }
+            && _exported.Overlaps(_view?.Played?.Repeats ?? []));
 
     /// <summary>The next cluster plays a test of <c>--console</c> again, and also a replay that has
     /// not come to its failure.</summary>

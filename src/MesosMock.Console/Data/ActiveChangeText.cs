@@ -39,14 +39,18 @@ internal static class ActiveChangeText
 
     /// <summary>The title of an active outage, fault or ratio, with its remaining time.</summary>
     public static string LineOf(ActiveChange item, Instant now) =>
-        $"{TitleOf(item)} {Countdown(item.Until, now)}".TrimEnd();
+        item.Until is null ? TitleOf(item) : $"{TitleOf(item)}, {TimeLeft(item.Until, now)}";
 
     public static string NoteOf(ActiveChange item, ClusterView? view) =>
-        $"{item.Note}  {Countdown(item.Until, view?.Now ?? default)}".Trim();
+        $"{item.Note}  {TimeLeft(item.Until, view?.Now ?? default)}".Trim();
 
-    /// <summary>The remaining time, such as <c>0:52</c>; empty if there is no end time.</summary>
-    public static string Countdown(Instant? until, Instant now) =>
-        until is { } end ? SpanText.Countdown(end - now) : "";
+    /// <summary>Such as <c>back in 0:52</c>; empty if the agent does not return by itself.
+    /// </summary>
+    public static string ReturnOf(AgentView agent, Instant now) =>
+        agent.ReturnsAt is { } time ? $"back in {SpanText.Countdown(time - now)}" : "";
+
+    private static string TimeLeft(Instant? until, Instant now) =>
+        until is { } end ? $"{SpanText.Countdown(end - now)} left" : "";
 
     private static bool IsInTransition(AgentCondition condition) =>
         condition is AgentCondition.Restarting or AgentCondition.Awaited or AgentCondition.Draining;

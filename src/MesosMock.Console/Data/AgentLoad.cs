@@ -41,7 +41,7 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
     {
         if (Taken > 0)
         {
-            WriteBar(line, width, usedSymbol: '■');
+            WriteBar(line, width);
             return;
         }
 
@@ -50,11 +50,11 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
 
     /// <summary>Adds a bar showing the used, taken and free amounts. Any amount fills at least one
     /// cell.</summary>
-    public void WriteBar(TextLine line, int width, char usedSymbol)
+    private void WriteBar(TextLine line, int width)
     {
         var used = Math.Min(CellsOf(Used), width - 2);
         var free = Math.Min(CellsOf(Free), width - used - 1);
-        line.In(Tone.Running, RowLook.Normal).Add(new string(usedSymbol, used));
+        line.In(Tone.Running, RowLook.Normal).Add(new string('■', used));
         line.In(Tone.Lost, RowLook.Normal).Add(new string('▒', width - used - free));
         line.In(Tone.Dim, RowLook.Normal).Add(new string('·', free));
 

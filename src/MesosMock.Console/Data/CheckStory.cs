@@ -16,8 +16,7 @@ internal static class CheckStory
         ActionStory[] own = [.. stories.Where(story => run.Owns(story.Sequence))];
         var start = own[0].Time;
         var actions = own.Select(story => new StoryStep(
-            story.Time - start, StoryStepKind.Cluster, $"#{story.Sequence} {story.Title}",
-            IsCaused: true));
+            story.Time - start, StoryStepKind.Cluster, story.Title, IsCaused: true));
 
         // Remove duplicate steps, since the overlapping stories of one check contain the same ones.
         var steps = own.SelectMany(story => StepsOf(story, start))

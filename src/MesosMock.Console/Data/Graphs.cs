@@ -9,26 +9,14 @@ internal static class Graphs
     private static readonly int[] Left = [0x40, 0x44, 0x46, 0x47];
     private static readonly int[] Right = [0x80, 0xA0, 0xB0, 0xB8];
 
-    /// <summary>Adds a bar in steps of an eighth of a character, optionally with a marker on
-    /// it.</summary>
-    public static TextLine AddBar(
-        this TextLine line, int width, double share, Tone tone, double? mark = null)
+    /// <summary>Adds a bar in steps of an eighth of a character.</summary>
+    public static TextLine AddBar(this TextLine line, int width, double share, Tone tone)
     {
         var eighths = (int)Math.Round(Math.Clamp(share, 0, 1) * width * 8);
-        int? marked = null;
-        if (mark is { } place)
-        {
-            marked = (int)(Math.Clamp(place, 0, 1) * (width - 1));
-        }
-
         for (var i = 0; i < width; i++)
         {
             var part = Math.Clamp(eighths - (8 * i), 0, 8);
-            if (i == marked)
-            {
-                line.In(Tone.Title, RowLook.Normal).Add('┃');
-            }
-            else if (part == 0)
+            if (part == 0)
             {
                 line.In(Tone.Dim, RowLook.Normal).Add('·');
             }

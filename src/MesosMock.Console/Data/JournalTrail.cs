@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Console.Data;
 
 /// <summary>Why a task, an agent or a framework is in its state.</summary>
@@ -17,7 +19,8 @@ internal static class JournalTrail
     private static readonly string[] Words =
         [.. Enum.GetValues<JournalKind>().Select(kind => kind.ToString().ToLowerInvariant())];
 
-    /// <summary>The entry and its chain of causes, as far as the journal goes back.</summary>
+    /// <summary>The entry and its chain of causes, as far as the journal goes back. Timers are left
+    /// out, since they only say that time has passed.</summary>
     public static IReadOnlyList<JournalEntry> CausesOf(JournalEntry entry, IClusterJournal journal)
     {
         List<JournalEntry> chain = [entry];
@@ -27,7 +30,7 @@ internal static class JournalTrail
             chain.Add(found);
         }
 
-        return chain;
+        return [entry, .. chain.Skip(1).Where(cause => cause.Kind != JournalKind.Timer)];
     }
 
     /// <summary>The entry with a number; null if the journal no longer has it.</summary>
@@ -94,6 +97,17 @@ internal static class JournalTrail
     public static void WriteLine(in JournalEntry entry, string text, TextLine line)
     {
         line.In(Tone.Dim).Add(TimeOf(entry.Time), "HH:mm:ss.fff").Add(' ');
+        if (entry.Kind == JournalKind.Draw)
+        {
+            var outcome = entry.State ?? entry.Type;
+            var subject = entry.Label?.Text ?? ShortNames.Of(entry.Subject);
+            var draw = outcome == EnumNames<TaskState>.Name(TaskState.Finished)
+                ? $"the run time of {subject} was over"
+                : $"a ratio or a rule chose {outcome} for {subject}";
+            line.Add(ToneOf(entry), draw);
+            return;
+        }
+
         var word = WordOf(entry.Kind);
         if (!text.StartsWith(word, StringComparison.Ordinal))
         {

@@ -87,9 +87,9 @@ internal sealed class LanePicture(
         line.In(Tone.Failed).Add(FailureSign).Add(Tone.Dim, " fails  ");
         line.In(Tone.Away).Add(EndSign).Add(Tone.Dim, " ends  ");
         Explain(BarKind.Missing, "missing");
-        Explain(BarKind.Away, "away");
+        Explain(BarKind.Away, "unreachable");
         Explain(BarKind.Twice, "runs twice");
-        return line.In(Tone.Key).Add('▲').Add(Tone.Dim, " cursor").Finish();
+        return line.Finish();
 
         void Explain(BarKind kind, string word) =>
             line.In(ToneOf(kind)).Add(SignOf(kind)).Add(Tone.Dim, $" {word}  ");

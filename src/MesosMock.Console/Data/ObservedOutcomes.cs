@@ -27,16 +27,8 @@ internal sealed class ObservedOutcomes
         Total = view.DrawnEnds.Sum(end => end.Value - CountOf(end.Key, _countsAtRatioChange));
     }
 
-    public double ShareOf(TaskState state)
-    {
-        if (Total <= 0 || _view is null)
-        {
-            return 0;
-        }
-
-        var count = CountOf(state, _view.DrawnEnds) - CountOf(state, _countsAtRatioChange);
-        return (double)count / Total;
-    }
+    public long CountOf(TaskState state) =>
+        CountOf(state, _view?.DrawnEnds ?? []) - CountOf(state, _countsAtRatioChange);
 
     private static long CountOf(
         TaskState state, IReadOnlyList<KeyValuePair<TaskState, long>> counts) =>

@@ -8,7 +8,7 @@ namespace MesosMock.Console.Data;
 /// <param name="Countdown">Follows the text, and is never cut; null for none.</param>
 internal sealed record VerdictLine(CheckState State, string Text, string? Countdown = null)
 {
-    /// <summary>Stands before the sign, such as the story's number.</summary>
+    /// <summary>Stands before the sign; may be empty.</summary>
     public string Prefix { get; init; } = "";
 
     /// <summary>The key that ends the verdict's wait, with what it does; null for none.</summary>

@@ -8,5 +8,7 @@ internal static class RefusalText
 
     public static string Of(string reason) => ShortId.Words(reason)
         .Replace(TaskAction.StateIsSent, "the update was sent", StringComparison.Ordinal)
+        .Replace(AgentAction.IsDead, "is killed already", StringComparison.Ordinal)
+        .Replace(AgentAction.IsAway, "cannot be reached", StringComparison.Ordinal)
         .Replace(RatioLines.NoFile, NeedsFile, StringComparison.Ordinal);
 }

@@ -5,8 +5,10 @@ namespace MesosMock.Console.Data;
 /// <summary>Formats the stories of actions as coloured lines.</summary>
 internal static class StoryText
 {
+    public const string NoneYet = "nothing has been broken yet";
+
     public static ToneText HeadOf(ActionStory story, Instant now) => new TextLine()
-        .Add(Tone.Dim, $"#{story.Sequence} ").Add(Tone.Title, story.Title)
+        .Add(Tone.Title, story.Title)
         .Add(Tone.Dim, $"  {SpanText.Rough(now - story.Time)} ago").Finish();
 
     public static ToneText LineOf(StoryStep step)
@@ -34,7 +36,7 @@ internal static class StoryText
     }
 
     public static ToneText OutputLineOf(string text) =>
-        new TextLine().Add(Tone.Dim, "  │ ").Add(Tone.Text, text).Finish();
+        new TextLine().Add(Tone.Dim, "  output │ ").Add(Tone.Text, text).Finish();
 
     public static CheckState StateOf(ActionStory story) => story.ShownVerdict switch
     {
@@ -48,7 +50,7 @@ internal static class StoryText
     /// <summary>The story's verdict in one line.</summary>
     public static VerdictLine VerdictOf(ActionStory story)
     {
-        var text = $"{TextTypes.WordOf(story.ShownVerdict)}: {story.Summary}";
+        var text = $"{VerdictWords.Of(story.ShownVerdict)}: {story.Summary}";
         return new(StateOf(story), text, story.Countdown);
     }
 
@@ -61,14 +63,26 @@ internal static class StoryText
         return ToneText.Of(Tone.Dim, $"    {story.End}{overlaps}");
     }
 
-    /// <summary>Chooses the story steps that fit on the screen, preferring the most important and
-    /// then the newest.</summary>
+    /// <summary>Chooses the story steps that fit on the screen: the cause, a crashed framework's
+    /// last words, and then the most important and the newest.</summary>
     public static IEnumerable<StoryStep> Choose(ActionStory story, int count)
     {
         var newestFirst = story.Steps.Where(step => !step.IsDetail).Index().Reverse().ToList();
-        var major = newestFirst.Where(step => !step.Item.IsMinor);
-        var minor = newestFirst.Where(step => step.Item.IsMinor);
-        var chosen = major.Concat(minor).Take(count);
+
+        // The frames of a stack trace are indented, and may follow the message.
+        var lastWords = newestFirst
+            .Where(step => step.Item.Kind == StoryStepKind.Output)
+            .Where(step => step.Item.Text is [not (' ' or '\t'), ..])
+            .Take(1)
+            .ToList();
+
+        // The first of a ratio's many failures says nothing about the present.
+        var told = newestFirst.Where(
+            step => step.Item is { Kind: StoryStepKind.Told, IsCaused: true, IsMinor: false });
+        var firstCount = story.VerdictSoFar is null && count > 1 ? 1 : 0;
+        var cause = lastWords is [] ? told.TakeLast(firstCount) : told.Take(1);
+        var others = newestFirst.OrderBy(step => step.Item.IsMinor);
+        var chosen = lastWords.Union(cause).Union(others).Take(count);
         return chosen.OrderBy(step => step.Index).Select(step => step.Item);
     }
 

@@ -52,6 +52,9 @@ internal sealed record TableColumn<TRow>(string Title, int Width, Action<TRow, T
     /// </summary>
     public Action<TRow, TextLine>? WriteShown { get; init; }
 
+    /// <summary>Whether filters and copied lines also take the cell on the screen.</summary>
+    public bool SearchesShown { get; init; }
+
     /// <summary>How to sort rows by this column. Default: by number, or else by text.</summary>
     public Comparison<TRow>? Compare
     {

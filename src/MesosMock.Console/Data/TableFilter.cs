@@ -184,6 +184,12 @@ internal sealed class TableFilter<TRow>
             return true;
         }
 
+        if (column is { SearchesShown: true, WriteShown: { } writeShown })
+        {
+            writeShown(row, _line.Clear());
+            return LineMatches(word);
+        }
+
         if (!(column.HasShortNames || column.HasWholeIds) || !word.MayBeShortName)
         {
             return false;

@@ -54,11 +54,14 @@ internal sealed class TableIndex<TRow>
         new(Rows, Query, _order) { Kept = kept };
 
     public static TableIndex<TRow> Build(
-        IReadOnlyList<TRow> rows, IReadOnlyList<TableColumn<TRow>> columns, TableQuery query)
+        IReadOnlyList<TRow> rows,
+        IReadOnlyList<TableColumn<TRow>> columns,
+        TableQuery query,
+        Comparison<TRow>? usualOrder = null)
     {
         var isSorted = query.SortColumn >= 0 && query.SortColumn < columns.Count;
         var filter = new TableFilter<TRow>(columns, query.Filter);
-        if (filter.IsEmpty && !isSorted)
+        if (filter.IsEmpty && !isSorted && usualOrder is null)
         {
             return new(rows, query, order: null);
         }
@@ -78,6 +81,10 @@ internal sealed class TableIndex<TRow>
         if (isSorted)
         {
             Sort(order, rows, columns[query.SortColumn], query.IsDescending);
+        }
+        else if (usualOrder is not null)
+        {
+            Sort(order, rows, usualOrder, sign: 1);
         }
 
         return new(rows, query, order);
@@ -112,11 +119,7 @@ internal sealed class TableIndex<TRow>
         var sign = isDescending ? -1 : 1;
         if (column.Compare is { } compare)
         {
-            Array.Sort(order, (left, right) =>
-            {
-                var comparison = sign * compare(rows[left], rows[right]);
-                return comparison != 0 ? comparison : left.CompareTo(right);
-            });
+            Sort(order, rows, compare, sign);
             return;
         }
 
@@ -132,5 +135,17 @@ internal sealed class TableIndex<TRow>
             return comparison != 0 ? comparison : left.Place.CompareTo(right.Place);
         });
         Array.Sort(texts, order, byText);
+    }
+
+    private static void Sort(
+        int[] order, IReadOnlyList<TRow> rows, Comparison<TRow> compare, int sign)
+    {
+        // The indexer of a list in parts searches for the part.
+        TRow[] all = [.. rows];
+        Array.Sort(order, (left, right) =>
+        {
+            var comparison = sign * compare(all[left], all[right]);
+            return comparison != 0 ? comparison : left.CompareTo(right);
+        });
     }
 }

@@ -76,6 +76,9 @@ internal sealed class TableModel<TRow>(
 
     public Func<TRow, Tone> FindProblemTone { get; init; } = _ => Tone.Text;
 
+    /// <summary>The order without a sorted column; null for that of the rows.</summary>
+    public Comparison<TRow>? UsualOrder { get; init; }
+
     public int Selected { get; private set; }
 
     /// <summary>Whether the user's latest selection was the bottom row; initially true. Later
@@ -328,7 +331,7 @@ internal sealed class TableModel<TRow>(
         Outcome BuildIndex()
         {
             var start = Stopwatch.GetTimestamp();
-            var index = TableIndex<TRow>.Build(rows, columns, query);
+            var index = TableIndex<TRow>.Build(rows, columns, query, UsualOrder);
             RemoveKeysOf(rows, unmatchedMarks);
             var newPlace = PlaceOf(index, key, place);
             var exactMatch = isNewFilter ? index.FindExactMatch(columns) : null;
@@ -377,8 +380,9 @@ internal sealed class TableModel<TRow>(
         var isStillListed = IsAt(_index, place, key);
         if (isStillListed)
         {
-            // The list scrolls with the row, so the row stays on the same line of the screen.
-            Top += place - Selected;
+            // The list scrolls with the row, so the row stays on the same line of the screen. A
+            // list that shows its start keeps showing it.
+            Top += Top > 0 ? place - Selected : 0;
             Selected = place;
         }
         else if (outcome.IsNewFilter)

@@ -100,7 +100,7 @@ internal sealed class TaskRows(TimeProvider time)
     }
 }
 
-/// <summary>The listed tasks of one framework. A task that has just ended keeps its position for
+/// <summary>The listed tasks of one framework. A task that has just ended stays listed for
 /// some time, so that the user sees the result.</summary>
 internal sealed class FrameworkTasks
 {
@@ -108,7 +108,7 @@ internal sealed class FrameworkTasks
 
     private readonly Dictionary<TargetKey, TaskView> _justEnded = [];
 
-    // When each recently ended task loses, or lost, its position in the task list.
+    // When each recently ended task leaves, or left, the task list.
     private Dictionary<TaskView, TimeSpan> _leaveAt = [];
     private FrameworkView? _framework;
     private TimeSpan? _nextLeave;
@@ -133,12 +133,11 @@ internal sealed class FrameworkTasks
         _framework = framework;
         _withEnded = withEnded;
         UpdateEnded(framework, view, now);
-        TaskView[] living = [.. framework.Tasks, .. framework.UnreachableTasks];
-        Listed = _justEnded.Count > 0 ? MoveJustEndedAmong(living) : living;
+        Listed = [.. framework.Tasks, .. framework.UnreachableTasks, .. _justEnded.Values];
         return true;
     }
 
-    /// <summary>Finds the recently ended tasks and when they leave their positions. Lists the
+    /// <summary>Finds the recently ended tasks and when they leave the list. Lists the
     /// other ended tasks if requested.</summary>
     private void UpdateEnded(FrameworkView framework, ClusterView view, TimeSpan now)
     {
@@ -158,8 +157,8 @@ internal sealed class FrameworkTasks
                 leaveTime = endedAt + StayTime;
             }
 
-            var keepsPosition = now < leaveTime;
-            if (keepsPosition)
+            var stays = now < leaveTime;
+            if (stays)
             {
                 leaveAt.TryAdd(task, leaveTime);
                 _justEnded[TaskRows.KeyOf(task)] = task;
@@ -178,7 +177,7 @@ internal sealed class FrameworkTasks
         Ended = [.. ended];
     }
 
-    /// <summary>Real time since a task ended, capped at how long an ended task keeps its position
+    /// <summary>Real time since a task ended, capped at how long an ended task stays
     /// in the list.</summary>
     private static TimeSpan AgeOf(TaskView task, ClusterView view)
     {
@@ -191,28 +190,4 @@ internal sealed class FrameworkTasks
         var simulatedStay = StayTime * view.Clock.Speed;
         return simulatedAge < simulatedStay ? simulatedAge / view.Clock.Speed : StayTime;
     }
-
-    /// <summary>Puts each recently ended task where it was listed before, or else last.</summary>
-    private TaskView[] MoveJustEndedAmong(TaskView[] living)
-    {
-        List<TaskView> rows = new(living.Length + _justEnded.Count);
-        var nextLiving = 0;
-        foreach (var previousRow in Listed)
-        {
-            if (nextLiving < living.Length && IsSameTask(previousRow, living[nextLiving]))
-            {
-                rows.Add(living[nextLiving]);
-                nextLiving++;
-            }
-            else if (_justEnded.Remove(TaskRows.KeyOf(previousRow), out var ended))
-            {
-                rows.Add(ended);
-            }
-        }
-
-        return [.. rows, .. living[nextLiving..], .. _justEnded.Values];
-    }
-
-    private static bool IsSameTask(TaskView left, TaskView right) =>
-        left == right || TaskRows.KeyOf(left) == TaskRows.KeyOf(right);
 }

@@ -2,10 +2,10 @@ namespace MesosMock.Console.Panes;
 
 internal sealed class AgentsPane : TablePane<AgentView>
 {
-    private const int BarColumns = 10;
+    private const int BarColumns = 4;
 
     // Width of the longest state with its symbol.
-    private const int StateColumns = 14;
+    private const int StateColumns = 15;
 
     private const int WatchedTasksMax = 20_000;
 
@@ -26,24 +26,35 @@ internal sealed class AgentsPane : TablePane<AgentView>
             new("HOST", 15, (agent, line) => line.Add(agent.Hostname))
             {
                 IsWide = true,
-                GrowthMax = 30,
-                Priority = 1,
+                GrowthMax = 15,
+                WidthMin = 15,
             },
-            new("STATE", 23, WriteStateAndMark) { WidthMin = StateColumns },
-            new("CPU", 16, (agent, line) => WriteShare(line, AgentLoad.OfCpus(agent, View)))
+            new("STATE", 20, WriteSelectorState)
             {
-                Priority = 2,
+                WriteShown = WriteStateAndMark,
+                SearchesShown = true,
+                WidthMin = StateColumns,
+            },
+            new("CPU", 12, (agent, line) => WriteShare(AgentLoad.OfCpus(agent, View), line))
+            {
+                WriteShown = (agent, line) => WriteUse(AgentLoad.OfCpus(agent, View), "", line),
+                SearchesShown = true,
                 Number = row => row.Used.Cpus,
+                WidthMin = 10,
             },
-            new("MEM", 16, (agent, line) => WriteShare(line, AgentLoad.OfMemory(agent, View)))
+            new("MEM", 15, (agent, line) => WriteShare(AgentLoad.OfMemory(agent, View), line))
             {
-                Priority = 3,
+                WriteShown =
+                    (agent, line) => WriteUse(AgentLoad.OfMemory(agent, View), " GB", line),
+                SearchesShown = true,
                 Number = row => row.Used.Mem,
+                WidthMin = 10,
             },
-            NumberColumn("TASKS", 6, row => CountTasks(row)),
-            NumberColumn("OFFERS", 6, row => row.Offers.Count, priority: 1),
-            new("ATTRIBUTES", 16, (agent, line) => line.Add(AgentFacts.AttributesOf(agent)))
+            NumberColumn("TASKS", 5, row => CountTasks(row)),
+            NumberColumn("OFFERS", 6, row => row.Offers.Count),
+            new("ATTRIBUTES", 10, (agent, line) => line.Add(AgentFacts.AttributesOf(agent)))
             {
+                IsWide = true,
                 Priority = 2,
                 Attributes = AgentFacts.PairsOf,
             },
@@ -79,7 +90,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         if (IsMap)
         {
             line.Add(" · █ runs ▒ changes ")
-                .Add($"{ThemeMarks.Failed} failed {ThemeMarks.Unreachable} away");
+                .Add($"{ThemeMarks.Failed} failed {ThemeMarks.Unreachable} unreachable");
         }
     }
 
@@ -125,6 +136,11 @@ internal sealed class AgentsPane : TablePane<AgentView>
                 line.Add(row.Hostname).Add("  ").Add(row.Ip).Add(':').Add(row.Port);
                 line.Add("  ");
                 WriteState(row, line);
+                if (row.Status is AgentStatus.Unreachable or AgentStatus.Disconnected)
+                {
+                    line.Add(", ").Add(TextTypes.WordOf(row.Status));
+                }
+
                 if (row.ReturnsAt is { } back && View is { } view && back > view.Now)
                 {
                     line.Add(Tone.Dim, "  back in ").In(Tone.Text).AddTime(back - view.Now);
@@ -167,7 +183,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "tasks", "lists the row's tasks",
+        new("open", "Enter", "lists the row's tasks",
             OnRow((row, context) => context.Goto($"tasks /agent:={ShortId.Of(row.Id.Value)}"))),
         KeyBinding.InMenu("map", "M", 'm',
             "switches between the list and a map of tasks and history",
@@ -224,8 +240,20 @@ internal sealed class AgentsPane : TablePane<AgentView>
         return true;
     }
 
-    /// <summary>Writes an agent's state with the words that selectors use.</summary>
+    /// <summary>Writes an agent's state with the board's words.</summary>
     private static void WriteState(AgentView agent, TextLine line)
+    {
+        var condition = agent.Condition;
+        var word = condition == AgentCondition.Well
+            ? "registered"
+            : AgentConditions.WordOf(condition);
+        line.In(ActiveChangeText.ToneOf(condition))
+            .Add(ActiveChangeText.SignOf(condition)).Add(' ').Add(word);
+    }
+
+    /// <summary>Writes an agent's state for files and filters, with the words that selectors use.
+    /// </summary>
+    private void WriteSelectorState(AgentView agent, TextLine line)
     {
         var (tone, word) = agent switch
         {
@@ -253,19 +281,26 @@ internal sealed class AgentsPane : TablePane<AgentView>
         {
             line.Add(" · cut off");
         }
+
+        _faults.WriteMark(agent, line);
     }
 
-    private static void WriteShare(TextLine line, AgentLoad load)
+    /// <summary>Files have a percentage.</summary>
+    private static void WriteShare(AgentLoad load, TextLine line) =>
+        line.Add(load.Total > 0 ? (load.Used + load.Taken) / load.Total : 0, "0%");
+
+    /// <summary>The amounts, after a bar if there is room for both.</summary>
+    private static void WriteUse(AgentLoad load, string unit, TextLine line)
     {
-        if (load.Taken > 0)
+        // The widest amount decides, so that the bar does not come and go.
+        var text = load.UseText + unit;
+        var widest = $"{load.Total:0.0}/{load.Total:0.#}{unit}";
+        if (BarColumns + 1 + Math.Max(text.Length, widest.Length) <= line.Room)
         {
-            load.WriteBar(line, BarColumns, usedSymbol: '█');
-            line.Add(Tone.Lost, " ").Add((load.Used + load.Taken) / load.Total, "0%");
-            return;
+            load.WriteUse(line, BarColumns);
+            line.Add(Tone.Text, " ");
         }
 
-        var share = load.UsedShare;
-        var tone = share > 0.9 ? Tone.Changing : Tone.Running;
-        line.AddBar(BarColumns, share, tone).Add(Tone.Text, " ").Add(share, "0%");
+        line.Add(load.Taken > 0 ? Tone.Lost : Tone.Text, text);
     }
 }

@@ -31,12 +31,13 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
             new("STATE", 19, WriteState) { WidthMin = 14 },
             NumberColumn("TASKS", 7, row => CountTasks(row)),
             NumberColumn("OFFERS", 6, row => row.Offers.Count),
-            NumberColumn("ENDED", 6, row => row.CompletedTasks.Count, priority: 1),
+            NumberColumn("ENDED TASKS", 11, row => row.CompletedTasks.Count, priority: 1) with
+            {
+                FileTitle = "ended",
+            },
             NumberColumn("CPU", 7, row => row.Used.Cpus, "0.0#", priority: 1),
         ];
     }
-
-    public override string ShortTitle => "Fwks";
 
     protected override IReadOnlyList<TableColumn<FrameworkView>> Columns { get; }
 
@@ -76,7 +77,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
                 _faults.WriteNames(row, line);
                 if (IsUnknown(row))
                 {
-                    line.Add(Tone.Dim, "  until it subscribes or its agents re-register");
+                    line.Add(Tone.Dim, "  until it subscribes or its agents reregister");
                 }
                 else if (row.IsRecovered)
                 {
@@ -120,7 +121,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         View?.FindFramework(row.Id) ?? row;
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
-        [new("open", "Enter", "tasks", "lists the row's tasks", OnRow(Open))];
+        [new("open", "Enter", "lists the row's tasks", OnRow(Open))];
 
     private static void Open(FrameworkView row, ConsoleContext context)
     {
@@ -142,7 +143,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         var lint = view.Lint with { Findings = findings };
         line.Add(Tone.Dim, "lint  ")
             .Add(FindingText.ToneOf(findings[0]), lint.Summarize())
-            .Add(Tone.Dim, $"; {FindKey(RowKeys.Describe)} describes");
+            .Add(Tone.Dim, $"; press {FindKey(RowKeys.Describe)} for details");
         return true;
     }
 

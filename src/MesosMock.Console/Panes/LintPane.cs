@@ -5,6 +5,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     : TablePane<Finding>('9', "Lint", targets: null)
 {
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
+    private bool _hasFinding;
     private int _width;
     private (Finding? Finding, long End, int Width) _detailMadeFor;
     private (Tone Tone, string Text)[] _detail = [];
@@ -37,19 +38,25 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
         },
     ];
 
+    public override bool IsListed => _hasFinding;
+
     protected override Placeholder EmptyText => View?.Lint switch
     {
         null => new(NoDataText),
-        { IsEnabled: false } => new("the linter is off", "[lint] enabled = true turns it on"),
-        _ => new("nothing found", "mistakes of frameworks appear here"),
+        { IsEnabled: false } => new("the linter is off", "set [lint] enabled = true to turn it on"),
+        _ => new("nothing found", "the framework's protocol mistakes appear here"),
     };
 
+    protected override string RowNoun => "finding";
+
     private bool HasFilter => !string.IsNullOrEmpty(Filter);
+
+    public override void Watch(ClusterView view) => _hasFinding = view.Lint.Findings.Count > 0;
 
     public override void WriteNote(TextLine line)
     {
         var count = View?.Lint.Dropped ?? 0;
-        var dropped = count > 0 ? $" · {count:N0} dropped" : "";
+        var dropped = count > 0 ? $" · {count:N0} not kept" : "";
 
         // The text in the pane's frame must leave room for the note about dropped findings.
         line.Room -= dropped.Length;
@@ -116,8 +123,8 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "", "shows message, remedy, source and evidence", OnRow(Describe)),
-        new("all", "a", "all of this rule", "lists all findings of this rule",
+        new("open", "Enter", "shows message, remedy, source and evidence", OnRow(Describe)),
+        new("all", "a", "lists all findings of this rule",
             OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
         KeyBinding.InMenu("cause", "", 'c', "shows the last evidence in the Timeline",
             OnRow(ShowEvidence)),

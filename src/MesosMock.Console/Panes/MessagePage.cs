@@ -56,17 +56,29 @@ internal sealed class MessagePage(
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("next-view", "Tab Right", "other view",
+        new("next-view", "Tab Right",
             "shows the next view: JSON, headers, bytes, conversation, curl",
-            _ => Show((_view + 1) % Views.Length)),
+            _ => Show((_view + 1) % Views.Length))
+        {
+            PageLabel = "other view",
+        },
         KeyBinding.Rare("previous-view", "Shift-Tab Left", "shows the previous view",
             _ => Show((_view + Views.Length - 1) % Views.Length)),
-        new("fold", "Enter Space", "folds", "folds or unfolds the JSON object", FoldOrOpenLine),
+        new("fold", "Enter Space", "folds or unfolds the JSON object", FoldOrOpenLine)
+        {
+            PageLabel = "fold",
+        },
         KeyBinding.Rare("whole", "", "shows all of a large message", _ => ShowWhole()),
-        new(BreakKeys.Name, "b", "breakpoint", "stops at the next message of this kind",
-            context => BreakKeys.At(row.Record, context)),
-        new("copy", "y", "copies", "copies the row, in a format that you choose",
-            context => context.Open(CopyMenuOf(row, context))),
+        new(BreakKeys.Name, "b", "stops at the next message of this kind",
+            context => BreakKeys.At(row.Record, context))
+        {
+            PageLabel = "breakpoint",
+        },
+        new("copy", "y", "copies the row, in a format that you choose",
+            context => context.Open(CopyMenuOf(row, context)))
+        {
+            PageLabel = "copy",
+        },
     ];
 
     private void ShowWhole()
@@ -113,7 +125,7 @@ internal sealed class MessagePage(
         "headers" => HeaderLines(),
         "conversation" => [.. conversation.Select(TrafficTexts.LineOf)],
         _ when !_isWhole =>
-            [$"{row.Record.Size:N0} bytes: {console.KeyOf("fold", Bindings)} shows all of them"],
+            [$"{row.Record.Size:N0} bytes; press {console.KeyOf("fold", Bindings)} to see all"],
         "JSON" => LoadJson(),
         "raw" => RawLines(),
         _ => TrafficTexts.Curl(row.Record, console.Sources.Url).Split('\n'),

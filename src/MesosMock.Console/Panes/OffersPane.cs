@@ -1,10 +1,16 @@
 namespace MesosMock.Console.Panes;
 
-/// <summary>The pane that lists recently ended offers, and below them the outstanding
-/// ones.</summary>
+/// <summary>The pane that lists the outstanding offers, and below them the ended ones, the newest
+/// first.</summary>
 internal sealed class OffersPane : TablePane<OfferRow>
 {
     private Func<ToneText, IEnumerable<ToneText>> _wrap = text => [text];
+
+    // Until the user selects an offer, the cursor stays at the top.
+    private bool _hasUserChosen;
+
+    // An ended offer on which the cursor waits for the next offer of its agent.
+    private TargetKey? _waitsOn;
 
     public OffersPane()
         : base('5', "Offers", TargetKind.Offer)
@@ -36,15 +42,32 @@ internal sealed class OffersPane : TablePane<OfferRow>
         ];
     }
 
-    public override bool Follows => true;
-
     protected override IReadOnlyList<TableColumn<OfferRow>> Columns { get; }
 
     protected override Placeholder EmptyText => View is { Frameworks.Count: > 0 }
-        ? new("no offers", $"{FindKey(RowKeys.Describe)} on an agent or a framework says why")
+        ? new("no offers", $"press {FindKey(RowKeys.Describe)} on an agent to see why")
         : new("no offers", "a framework has to subscribe");
 
     private Instant Now => View?.Now ?? default;
+
+    /// <summary>An offer that ends would take the cursor down into the history.</summary>
+    public override void Update(ClusterView view)
+    {
+        var followsAgent = Model.TrySelected(out var before)
+            && (before.End is null || KeyOf(before) == _waitsOn);
+        _hasUserChosen |= Model.Selected > 0;
+        _waitsOn = null;
+        base.Update(view);
+        if (!_hasUserChosen)
+        {
+            Model.Select(0);
+        }
+        else if (followsAgent && Model.TrySelected(out var row))
+        {
+            _waitsOn = KeyOf(row);
+            Model.SelectKey(KeyOf(FindNewest(row)));
+        }
+    }
 
     public override Selection? FindSelection()
     {
@@ -63,6 +86,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
     {
         if (selection.Offers is [var offer, ..])
         {
+            _hasUserChosen = true;
             Model.SelectKey(KeyOf(new OfferRow(offer)));
         }
     }
@@ -73,7 +97,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
         var unoffered = View?.OfferReport?.Agents.FirstOrDefault(note => note.Reasons.Count > 0);
         if (unoffered is not null)
         {
-            line.Add($" · {ShortId.Of(unoffered.Agent.Value)} {unoffered.Reasons[0]}");
+            line.Add($" · {ShortId.Of(unoffered.Agent.Value)}: {unoffered.Reasons[0]}");
         }
     }
 
@@ -83,12 +107,33 @@ internal sealed class OffersPane : TablePane<OfferRow>
     protected override IReadOnlyList<OfferRow> RowsOf(ClusterView view)
     {
         var ended = view.OfferReport?.Ended ?? [];
-        var outstanding = view.Frameworks.SelectMany(framework => framework.Offers);
+        var outstanding = view.Agents.SelectMany(agent => agent.Offers);
         return
         [
-            .. ended.Select(end => new OfferRow(end.Offer, end)),
             .. outstanding.Select(offer => new OfferRow(offer)),
+            .. ended.Reverse().Select(end => new OfferRow(end.Offer, end)),
         ];
+    }
+
+    protected override string CountRows()
+    {
+        var ended = View?.OfferReport?.Ended.Count ?? 0;
+        var outstanding = Model.Total - ended;
+        if (Model.Query.Filter.Length > 0 || ended == 0)
+        {
+            return base.CountRows();
+        }
+
+        return outstanding > 0
+            ? $"{Counts.Of(outstanding, "outstanding offer")}, then {ended:N0} ended"
+            : Counts.Of(ended, "ended offer");
+    }
+
+    protected override void Select(int place, ConsoleContext context)
+    {
+        _hasUserChosen = true;
+        _waitsOn = null;
+        base.Select(place, context);
     }
 
     /// <summary>If an offer leaves the list, the cursor moves to an outstanding offer for the same

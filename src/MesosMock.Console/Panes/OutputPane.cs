@@ -49,14 +49,16 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         new("FROM", 6, WriteSource) { Priority = 2, WriteShown = OnFirstRow(WriteSource) },
     ];
 
+    protected override string RowNoun => "line";
+
     protected override Placeholder EmptyText =>
         _hasProcess
             ? new("no output yet")
-            : new("no output", "mesosmock -- COMMAND runs a framework");
+            : new("no output", "start the mock with your framework's command after --");
 
     protected override string MissingRows =>
         View?.Scheduler?.Output is [{ Number: > 1 } oldest, ..]
-            ? $"{oldest.Number - 1:N0} older lines dropped"
+            ? $"{oldest.Number - 1:N0} older lines are not kept"
             : "";
 
     public override void Watch(ClusterView view) => _hasProcess = view.Scheduler is not null;
@@ -93,7 +95,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         }
         else if (first == 0 && _lines[0].Number > 1)
         {
-            context.Notify("the story's first lines may be dropped", Tone.Lost);
+            context.Notify("the story's first lines may be gone", Tone.Lost);
         }
     }
 

@@ -2,8 +2,8 @@ using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
 
-/// <summary>The emulation of tasks, agents and resources, with its ratios as sliders. The observed
-/// outcomes of tasks stand beside the configured ones.</summary>
+/// <summary>The emulation of tasks, agents and resources, with its ratios as sliders. Beside a
+/// ratio of tasks stands how many it has hit.</summary>
 internal sealed class RatiosPane : TablePane<RatioRow>
 {
     private const int BarColumn = 2;
@@ -24,25 +24,25 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         _values = new(sources.Time);
         Columns =
         [
-            new("OF", 9, WriteGroup) { Priority = 1 },
-            new("SETTING", 21, WriteName),
-            new("", 8, WriteBar) { IsWide = true, Priority = 1 },
-            new("TIME", 16, WriteTime) { IsRight = true, Priority = 2 },
-            new("SEEN%", 6, (row, line) => WritePercent(SeenOf(row), Tone.Dim, line))
+            new("SETTING", 28, WriteName),
+            new("VALUE", 6, (row, line) => line.Add(Tone.Title, _values.TextOf(row)))
             {
-                IsRight = true,
-                Priority = 1,
+                IsWide = true,
+                GrowthMax = 0,
             },
-            new("SET%", 6, (row, line) => WritePercent(_values.ShareOf(row), Tone.Title, line))
-            {
-                IsRight = true,
-            },
+            new("", 6, WriteBar) { Priority = 1 },
+            new("APPLIES TO", 20, WriteScope) { IsWide = true, GrowthMax = 22, WidthMin = 20 },
+            new("JOBS HIT", 10, WriteSeen) { Priority = 2 },
         ];
     }
+
+    public override bool NeedsManyRows => true;
 
     public override int DetailRows => 3;
 
     public override int DetailRowsMax => DetailRows;
+
+    public override int RowsBeforeDetail => RatioRow.First.Count;
 
     protected override bool IsPlain => true;
 
@@ -52,16 +52,10 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     public override void Watch(ClusterView view) => _seen.Watch(view);
 
-    /// <summary>Names the groups that have rows out of sight.</summary>
-    public override void WriteNote(TextLine line)
-    {
-        var above = NamesOf(_rows.Take(Model.Top));
-        var below = NamesOf(_rows.Skip(Model.Top + Model.PageSize));
-        line.Add(above is "" ? "" : $"▲ {above}  ").Add(below is "" ? "" : $"▼ {below}");
-
-        static string NamesOf(IEnumerable<RatioRow> rows) =>
-            string.Join(", ", rows.Select(row => row.Group.Name).Distinct());
-    }
+    /// <summary>A digit opens a pane, so the frame says how to type a value.</summary>
+    public override void WriteNote(TextLine line) => line.Add(MayAct()
+        ? $"press {FindKey("open")} to type a value, {FindKey("less")} or {FindKey("more")} to step"
+        : "");
 
     public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
         _wrap = text => wrap(text, width);
@@ -69,7 +63,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     public override void Point(int place, int column, double share, ConsoleContext context)
     {
         var row = _rows[place];
-        if (column == BarColumn && row != RatioRow.Rest && _values.ShareOf(row) is not null)
+        if (column == BarColumn && _values.ShareOf(row) is not null)
         {
             _values.Set(row, (int)Math.Round(share * 100) * RatioShares.Percent, context);
         }
@@ -79,24 +73,22 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         [CreateFailureBinding() with { TakesOnlyFreeKeys = true }];
 
     public KeyBinding CreateFailureBinding() =>
-        new("ratio", "R", "ratio", "sets the share of tasks that fail", AskForFailures);
+        new("ratio", "R", "sets the ratio of tasks that fail", AskForFailures);
 
     private void AskForFailures(ConsoleContext context)
     {
         if (context.View is { } view)
         {
             Update(view);
-            OpenForm(RatioRow.Shares[0], ValueField, context, ServiceRatio.UsualInterval);
+            OpenForm(RatioRow.Shares[0], ValueField, context);
         }
     }
 
     protected override IReadOnlyList<RatioRow> RowsOf(ClusterView view)
     {
         _values.Update(view);
-        _rows = [.. RatioRow.All.Where(IsKnown)];
+        _rows = [.. RatioRow.All.Where(row => _values.ValueOf(row) is not null)];
         return _rows;
-
-        bool IsKnown(RatioRow row) => row == RatioRow.Rest || _values.ValueOf(row) is not null;
     }
 
     protected override string IdOf(RatioRow row) => row.Name;
@@ -116,20 +108,20 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "type", "asks for a value, permanent or temporary",
+        new("open", "Enter", "asks for a value, permanent or temporary",
             OnRow((row, context) => OpenForm(row, ValueField, context))),
-        new("less", "Left h", "-1", "subtracts 1% or 1 s; turns a switch off", Step(tenths: -10)),
-        new("more", "Right l", "+1", "adds 1% or 1 s; turns a switch on", Step(tenths: 10)),
+        new("less", "Left h", "subtracts 1% or 1 s; turns a switch off", Step(tenths: -10)),
+        new("more", "Right l", "adds 1% or 1 s; turns a switch on", Step(tenths: 10)),
         KeyBinding.InMenu("presets", "", 'p', "applies a preset: calm, flaky or storm",
             OpenPresets),
         KeyBinding.InMenu("zero", "Delete", '0', "sets the value to 0 or off",
-            OnValue(_values.Clear)),
+            OnRow(_values.Clear)),
         KeyBinding.InMenu("reset", "", 'r', "resets all values to the configuration", context =>
         {
             _values.Leave();
             context.Act("ratio reset");
         }),
-        new("write", "w", "write", "saves the permanent values to the configuration file",
+        new("write", "w", "saves the permanent values to the configuration file",
             context => context.Act("ratio save")),
         KeyBinding.Rare("much-less", "Shift-Left", "subtracts 10% or 10 s", Step(tenths: -100)),
         KeyBinding.Rare("much-more", "Shift-Right", "adds 10% or 10 s", Step(tenths: 100)),
@@ -137,7 +129,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         KeyBinding.Rare("little-more", ">", "adds 0.1% or 0.1 s", Step(tenths: 1)),
         KeyBinding.InMenu("for-a-time", "t", 't', "sets the value for a limited time",
             OnRow((row, context) => OpenForm(row, DurationField, context))),
-        KeyBinding.InMenu("only", "", 'o', "gives this ratio the whole unlocked share",
+        KeyBinding.InMenu("only", "", 'o', "sets this ratio to 100%, less the locked ones",
             OnShare(GiveAll)),
         KeyBinding.InMenu("even", "=", '=', "makes all unlocked ratios equal, including FINISHED",
             OnShare((_, context) => Set(RatioShares.Even(_values.Shares, _values.Locks), context))),
@@ -149,19 +141,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     ];
 
     private Action<ConsoleContext> Step(int tenths) =>
-        OnValue((row, context) => _values.Step(row, tenths, context));
-
-    private Action<ConsoleContext> OnValue(Action<RatioRow, ConsoleContext> run) =>
-        OnRow((row, context) =>
-        {
-            if (row == RatioRow.Rest)
-            {
-                RefuseRest(context);
-                return;
-            }
-
-            run(row, context);
-        });
+        OnRow((row, context) => _values.Step(row, tenths, context));
 
     private Action<ConsoleContext> OnShare(Action<RatioRow, ConsoleContext> run) =>
         OnRow((row, context) =>
@@ -180,7 +160,8 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         if (View is not null)
         {
             var entries = RatioPreset.All.Select(preset => EntryOf(preset, context));
-            context.Open(new Menu("presets", "sets all ratios at once", [.. entries]));
+            const string Note = "Press a letter to set all ratios of tasks.";
+            context.Open(new Menu("presets", Note, [.. entries]));
         }
     }
 
@@ -201,39 +182,31 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     {
         var next = RatioShares.Only(_values.Shares, _values.Locks, Model.Selected);
         context.Remark = next[Model.Selected] == RatioShares.Whole
-            ? $"all tasks end {row.Name} now"
-            : $"{row.Name} takes everything that is not locked";
+            ? $"all tasks get {row.ShortName} now"
+            : $"{row.ShortName} takes everything that is not locked";
         Set(next, context);
     }
 
     private void Set(int[] shares, ConsoleContext context) =>
         _values.Set(RatioRow.Shares.Zip(shares), context);
 
-    private static void RefuseRest(ConsoleContext context) =>
-        context.Notify("FINISHED is the remainder of the other ratios", Tone.Lost);
-
-    private void OpenForm(RatioRow row, int first, ConsoleContext context, string usualEvery = "")
+    private void OpenForm(RatioRow row, int first, ConsoleContext context)
     {
-        if (row == RatioRow.Rest)
-        {
-            RefuseRest(context);
-            return;
-        }
-
         var value = _values.TextOf(row);
-        var unit = _values.ShareOf(row) is null ? "" : "%";
         var duration = first == DurationField ? "30s" : "";
-        var span = $"how long: 30s, 5m; then back to {_values.LastingOf(row)}{unit}; "
-            + "empty: permanent";
-        List<FormField> fields = [CreateValueField(row, value), new("duration", span, duration)];
-        if (_values.IntervalOf(row) is { } every)
+        var span = $"such as 30s or 5m, then back to {_values.LastingOf(row)}; empty: no end";
+        List<FormField> fields =
+            [CreateValueField(row, value), new("for how long", span, duration)];
+        if (_values.ProposeInterval(row) is { } every)
         {
-            var help = "how often it also ends that share of the running services; empty: never";
-            fields.Add(new("hit services every", help, every.Length > 0 ? every : usualEvery));
+            var help = "how often the ratio also hits the running services; empty: only jobs";
+            fields.Add(new("repeat on services every", help, every));
         }
 
-        var title = $"{row.Meaning} · now {value}{unit}";
-        context.Open(new Form(title, [.. fields], Submit) { First = first });
+        context.Open(new Form($"{row.Meaning} · now {value}", [.. fields], Submit)
+        {
+            First = first,
+        });
 
         void Submit(IReadOnlyList<string> texts)
         {
@@ -244,7 +217,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     private FormField CreateValueField(RatioRow row, string value) => _values.ValueOf(row) switch
     {
-        RatioValue.Share => new("share in percent", "from 0 to 100", value),
+        RatioValue.Share => new("ratio in percent", "from 0 to 100", value.TrimEnd('%')),
         RatioValue.Switch => new("on or off", "on or off", value),
         RatioValue.Amount { IsWhole: true } => new("number", "a whole number", value),
         RatioValue.Amount => new("amount", "a number; 0 for all that is offered", value),
@@ -259,27 +232,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
             return $"{row.Effect} It {FiniteCapacity.Needed}.";
         }
 
-        if (SeenOf(row) is not { } seen)
-        {
-            return row.Effect;
-        }
-
-        var count = Math.Round(seen * _seen.Total);
-        return $"{row.Effect} Seen since the last change (┃): {count:N0} of {_seen.Total:N0}.";
-    }
-
-    /// <summary>A group's name stands in its first row that is in sight.</summary>
-    private void WriteGroup(RatioRow row, TextLine line)
-    {
-        var place = Array.IndexOf(_rows, row);
-        if (place <= Model.Top || _rows[place - 1].Group != row.Group)
-        {
-            line.Add(Tone.Accent, row.Group.Name);
-        }
-        else
-        {
-            line.Add(Tone.Dim, "│");
-        }
+        return row.Effect;
     }
 
     private void WriteName(RatioRow row, TextLine line)
@@ -287,7 +240,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         line.Add(_values.LacksCapacity(row) ? Tone.Dim : Tone.Text, row.Name);
         if (_values.IsLocked(row))
         {
-            line.Add(Tone.Key, " lock");
+            line.Add(Tone.Key, " locked");
         }
     }
 
@@ -295,40 +248,34 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     {
         if (_values.ShareOf(row) is { } share)
         {
-            line.AddBar(line.Room, share, Tone.Graph, SeenOf(row));
-        }
-        else
-        {
-            line.Add(Tone.Title, _values.TextOf(row));
+            line.AddBar(line.Room, share, Tone.Graph);
         }
     }
 
-    private static void WritePercent(double? share, Tone tone, TextLine line)
-    {
-        if (share is { } value)
-        {
-            line.In(tone).Add(value * 100, "0.00");
-        }
-    }
-
-    private void WriteTime(RatioRow row, TextLine line)
+    /// <summary>Says what a ratio above 0 is a part of, and when a temporary value ends.</summary>
+    private void WriteScope(RatioRow row, TextLine line)
     {
         if (_values.TemporaryOf(row) is { } held && View is { } view)
         {
-            line.In(Tone.Changing).AddTime(held.Until - view.Now).Add(" → ")
+            line.Add(Tone.Changing, $"{SpanText.Countdown(held.Until - view.Now)} left, then ")
                 .Add(RatioValues.TextOf(held.Lasting));
         }
-        else if (row.Interval is { } interval && _values.ValueOf(interval) is { } every)
+        else if (_values.IntervalOf(row) is { Length: > 0 } ofServices)
         {
-            line.Add(Tone.Dim, $"every {every}");
+            line.Add(Tone.Text, $"all tasks, every {ofServices}");
         }
-        else if (row == _rows.ElementAtOrDefault(Model.Selected) && row != RatioRow.Rest)
+        else if (_values.ShareOf(row) > 0)
         {
-            // A digit opens a pane, so the row says how to type a value.
-            line.Add(Tone.Key, FindKey("open")).Add(Tone.Text, " edits");
+            var every = row.Interval is { } interval ? $", every {_values.ValueOf(interval)}" : "";
+            line.Add(Tone.Text, row.Whole + every);
         }
     }
 
-    private double? SeenOf(RatioRow row) =>
-        row.State is { } end && _seen.Total > 0 ? _seen.ShareOf(end) : null;
+    private void WriteSeen(RatioRow row, TextLine line)
+    {
+        if (row.State is { } state && _seen.Total > 0 && _values.ShareOf(row) > 0)
+        {
+            line.Add(Tone.Text, $"{_seen.CountOf(state):N0} of {_seen.Total:N0}");
+        }
+    }
 }

@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Console.Panes;
 
 /// <summary>The pane that lists active, unreachable and recently ended tasks.</summary>
@@ -24,6 +26,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         [
             new("NAME", 12, (task, line) => line.Add(task.Info.Name))
             {
+                Compare = (left, right) => NameOrder.Compare(left.Info.Name, right.Info.Name),
                 HasShortNames = true,
                 IsWide = true,
                 GrowthMax = 24,
@@ -72,6 +75,8 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     protected override IReadOnlyList<TableColumn<TaskView>> Columns { get; }
 
+    protected override Comparison<TaskView> UsualOrder => CompareByName;
+
     protected override Placeholder EmptyText
     {
         get
@@ -79,12 +84,12 @@ internal sealed class TasksPane : TablePane<TaskView>
             var awaited = View?.AwaitedAgents.Count ?? 0;
             if (awaited == 0)
             {
-                return new("no tasks", $"a framework has to launch some. {EndedHint}");
+                return new("no tasks", EndedHint);
             }
 
             return new(
-                "no tasks until agents re-register with the new master",
-                $"{awaited:N0} are missing");
+                "no tasks until agents reregister with the new master",
+                $"it waits for {Counts.Of(awaited, "agent")}");
         }
     }
 
@@ -104,7 +109,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         }
     }
 
-    private string EndedHint => $"{FindKey("all")} shows ended ones";
+    private string EndedHint => $"press {FindKey("all")} to see ended tasks";
 
     public override TaskView? SelectedTask => Model.TrySelected(out var row) ? row : null;
 
@@ -179,6 +184,24 @@ internal sealed class TasksPane : TablePane<TaskView>
         return Tone.Text;
     }
 
+    protected override string CountRows() => Model.Query.SortColumn < 0 && Model.Total > 1
+        ? $"{base.CountRows()} by name, finished ones last"
+        : base.CountRows();
+
+    /// <summary>A failed task stays beside its replacement, and finished jobs make room.</summary>
+    private static int CompareByName(TaskView left, TaskView right)
+    {
+        var order = IsFinished(left).CompareTo(IsFinished(right));
+        if (order == 0)
+        {
+            order = NameOrder.Compare(left.Info.Name, right.Info.Name);
+        }
+
+        return order == 0 ? left.LaunchedAt.CompareTo(right.LaunchedAt) : order;
+
+        static bool IsFinished(TaskView task) => task.State == TaskState.Finished;
+    }
+
     private static bool AsksForEnded(string filter) => filter.Split(' ').Any(NamesEndedState);
 
     private static bool NamesEndedState(string word) =>
@@ -215,12 +238,12 @@ internal sealed class TasksPane : TablePane<TaskView>
     // View is not null in OnRow, because rows come with a snapshot.
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("force", "f", RowKeys.ForceWord, RowKeys.ForceHelp, OnTargets(OpenStates)),
-        new("open", "Enter", "", "explains the state and shows the whole history",
+        new("force", "f", RowKeys.ForceHelp, OnTargets(OpenStates)),
+        new("open", "Enter", "explains the state and shows the whole history",
             OnRow((row, context) => Explain(row, View!, context))),
         OutputPage.KeyFor(() => SelectedTask),
-        new("all", "a", "ended tasks", "shows or hides ended tasks", ToggleEnded),
-        new("findings", "l", "", "shows the linter's findings about the object",
+        new("all", "a", "shows or hides ended tasks", ToggleEnded),
+        new("findings", "l", "shows the linter's findings about the object",
             OnRow((row, context) => ShowFindings(row, View!, context))),
     ];
 
@@ -272,7 +295,7 @@ internal sealed class TasksPane : TablePane<TaskView>
 
         if (!view.Lint.IsEnabled)
         {
-            context.Notify("the linter is off; [lint] enabled = true turns it on");
+            context.Notify("the linter is off; set [lint] enabled = true to turn it on");
             return;
         }
 
@@ -282,7 +305,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         var key = context.KeyOf(GlobalKeys.NameOf('9'), context.Everywhere);
         context.Notify(others == 0
             ? "the linter has found nothing about this task"
-            : $"no finding about this task; {key} shows {others:N0} about its framework");
+            : $"no finding about this task; press {key} for {others:N0} about its framework");
     }
 
     protected override bool WriteDetail(TaskView row, int index, TextLine line)
@@ -371,8 +394,8 @@ internal sealed class TasksPane : TablePane<TaskView>
         var more = findings.Length > 1 ? $" and {findings.Length - 1:N0} more" : "";
         if (isRemedy)
         {
-            line.Add(Tone.Key, FindKey("findings")).Add(Tone.Dim, " evidence  remedy ")
-                .Add(Tone.Text, worst.Remedy);
+            line.Add(Tone.Dim, "press ").Add(Tone.Key, FindKey("findings"))
+                .Add(Tone.Dim, " for the evidence; remedy: ").Add(Tone.Text, worst.Remedy);
         }
         else
         {

@@ -89,9 +89,11 @@ internal sealed class TimelinePane(ConsoleSources sources)
         : [];
 
     protected override Placeholder EmptyText =>
-        new("nothing has happened yet", $"{FindKey("all")} shows every entry of the journal");
+        new("nothing has happened yet", $"press {FindKey("all")} to see the whole journal");
 
     public override bool Follows => true;
+
+    protected override string RowNoun => "event";
 
     protected override string MissingRows
     {
@@ -99,7 +101,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
         {
             var rows = _feed.Rows;
             var lacksFirstEntry = _feed.IsAll && rows.Count > 0 && rows[0].Entry.Sequence > 1;
-            return _feed.Made > rows.Count || lacksFirstEntry ? TableNote.OlderDropped : "";
+            return _feed.Made > rows.Count || lacksFirstEntry ? TableNote.OlderGone : "";
         }
     }
 
@@ -347,7 +349,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("all", "a", "all entries", "switches between important entries and the whole journal",
+        new("all", "a", "switches between important entries and the whole journal",
             ToggleAll),
         KeyBinding.InMenu("cause", "", 'c', "goes to the entry that caused this one",
             OnRow(ShowCause)),
@@ -355,7 +357,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override IEnumerable<KeyBinding> CreateLastBindings() =>
     [
-        new(SchedulerKeys.Output, "o", "output",
+        new(SchedulerKeys.Output, "o",
             "shows or hides the framework's output between the rows", ToggleOutput)
         {
             MenuLetter = 'l',
@@ -405,7 +407,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
         context.Notify(row.Entry.Cause == 0
             ? "this entry has no cause"
-            : $"the cause is hidden; {FindKey("all")} shows all entries");
+            : $"the cause is hidden; press {FindKey("all")} to see all entries");
     }
 
     private static IEnumerable<TimelineRow> CausesOf(TimelineRow row, IClusterJournal journal) =>

@@ -69,13 +69,15 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     public override bool Follows => true;
 
+    protected override string RowNoun => "message";
+
     protected override string MissingRows
     {
         get
         {
             if (_heldCount > 0)
             {
-                return $"{_heldCount:N0} held ({FindKey(BreakKeys.Name)})";
+                return $"{_heldCount:N0} held; press {FindKey(BreakKeys.Name)} to open";
             }
 
             if (_shown.Count == 0 || sources.Traffic is not { } traffic)
@@ -85,10 +87,10 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
             if (traffic.Missed > _shown[0].Record.Missed)
             {
-                return "some were dropped";
+                return "some were not recorded";
             }
 
-            return traffic.First > 1 ? TableNote.OlderDropped : "";
+            return traffic.First > 1 ? TableNote.OlderGone : "";
         }
     }
 
@@ -100,7 +102,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     public override IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) =>
     [
-        new(BreakKeys.Name, "b", "breakpoint",
+        new(BreakKeys.Name, "b",
             "stops at a message like this one, or about this task",
             context => Break(deck.Focused, context)),
     ];
@@ -217,17 +219,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "open message",
+        new("open", "Enter",
             "opens the message: JSON, headers, bytes, conversation, curl", OnRow(Open)),
-        new("routine", "a", "hide routine", "hides or shows heartbeats, offers and declines",
-            ToggleRoutine)
-        {
-            FindWord = () => _hidesRoutine ? "all messages" : null,
-        },
+        new("routine", "a", "hides or shows heartbeats, offers and declines", ToggleRoutine),
         KeyBinding.Rare("held", "", "opens the waiting message", BreakKeys.Open),
-        new("next-of-task", "]", "", "goes to the next message of the same task",
+        new("next-of-task", "]", "goes to the next message of the same task",
             OnRow((row, _) => SelectNextOfTask(row, step: 1))),
-        new("previous-of-task", "[", "", "goes to the previous message of the same task",
+        new("previous-of-task", "[", "goes to the previous message of the same task",
             OnRow((row, _) => SelectNextOfTask(row, step: -1))),
     ];
 

@@ -33,6 +33,7 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
                 report.UndoAction)
             {
                 Warning = report.Warning,
+                ShownEffect = report.ShownEffect,
             };
             return new(200, result.Effect, new ReplyContent.Action(result));
         }

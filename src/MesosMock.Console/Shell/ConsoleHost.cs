@@ -577,7 +577,7 @@ internal sealed class ConsoleHost : IDisposable
     {
         if (_cluster is null)
         {
-            _app.Context.Refuse(line, "the server has not started yet");
+            _app.Context.Refuse("the server has not started yet");
             return;
         }
 

@@ -76,13 +76,19 @@ internal sealed class DataTable : View
 
         _model.Synchronize();
         _columns = _model.ShownColumns;
-        _widths = ColumnLayout.Arrange(_columns, _model.IsHidden, Viewport.Width - 2);
         SetContentHeight(_model.Count + _titleRows);
         var rows = Math.Max(1, Viewport.Height - _titleRows);
 
         // The UI library gives the scroll bar its size only when the row count changes.
         VerticalScrollBar.VisibleContentSize = Viewport.Height;
         VerticalScrollBar.ScrollableContentSize = _model.Count + _titleRows;
+        _widths = ColumnLayout.Arrange(_columns, _model.IsHidden, Viewport.Width - 2);
+        if (rows > _model.PageSize && _model.Selected < rows)
+        {
+            // A row that was selected before the first layout must not push earlier ones out.
+            _model.Top = 0;
+        }
+
         _model.PageSize = rows;
         _model.Top = ChooseTop(rows);
         if (Viewport.Y != _model.Top)

@@ -228,7 +228,7 @@ internal sealed class QuestionView : DialogView
 internal sealed class FormView : DialogView
 {
     private const int NameColumnsMin = 16;
-    private const int NameColumnsMax = 28;
+    private const int NameColumnsMax = 30;
 
     private readonly Form _form;
     private readonly FieldView[] _fields;
@@ -271,9 +271,10 @@ internal sealed class FormView : DialogView
         var help = TextOf(CurrentHelp, _fields.Length + 1, Dim.Fill(1));
         const int FrameAndHelpRows = 7;
         Height = Rows(() => _fields.Length + FrameAndHelpRows);
-        var keys = TextOf(
-            () => ("Enter sends · Tab next field · Esc cancels", Tone.Dim), Pos.AnchorEnd(1));
-        Add(help, keys);
+        var keys = _fields.Length > 1
+            ? "Press Enter to confirm, or Tab for the next field."
+            : "Press Enter to confirm.";
+        Add(help, TextOf(() => (keys, Tone.Dim), Pos.AnchorEnd(1)));
     }
 
     protected override void OnIsRunningChanged(bool newIsRunning)
@@ -324,18 +325,18 @@ internal sealed class ChooserView : DialogView
 {
     private readonly Chooser _chooser;
     private readonly FieldView _field;
+    private readonly LineView _prompt;
     private readonly LineView _noMatch;
     private readonly LineView _detail;
     private readonly DataTable _list;
-    private int _detailRows;
+    private (int DetailRows, int PromptWidth)? _sizes;
 
     public ChooserView(Chooser chooser, ConsoleApp app, Func<Look> look)
         : base(chooser, look)
     {
         _chooser = chooser;
-        var prompt = TextOf(() => (chooser.Prompt, Tone.Key));
-        prompt.Width = chooser.Prompt.Length;
-        _field = new FieldView { X = chooser.Prompt.Length + 2, Width = Dim.Fill(1) };
+        _prompt = TextOf(() => (chooser.Prompt, Tone.Key));
+        _field = new FieldView { X = Pos.Right(_prompt) + 1, Width = Dim.Fill(1) };
         _field.TextChanged += (_, _) =>
         {
             if (_field.Text != chooser.Text)
@@ -352,8 +353,8 @@ internal sealed class ChooserView : DialogView
         Height = AllRows;
         _detail = TextOf(() => (chooser.Detail, Tone.Text));
         _noMatch = TextOf(() => (chooser.NoMatchText, Tone.Lost), y: 2, height: 2);
-        ArrangeDetail();
-        Add(prompt, _field, _list, _noMatch, _detail);
+        ArrangeParts();
+        Add(_prompt, _field, _list, _noMatch, _detail);
     }
 
     protected override int WidthWanted => 110;
@@ -366,9 +367,10 @@ internal sealed class ChooserView : DialogView
             _field.MoveEnd();
         }
 
-        ArrangeDetail();
+        ArrangeParts();
         _noMatch.Visible = _chooser.Count == 0;
         _list.Visible = !_noMatch.Visible;
+        _list.IsActive = _chooser.ShowsCursor;
         base.Show();
     }
 
@@ -381,14 +383,16 @@ internal sealed class ChooserView : DialogView
         }
     }
 
-    private void ArrangeDetail()
+    private void ArrangeParts()
     {
-        if (_detailRows != _chooser.DetailRows)
+        var rows = _chooser.DetailRows;
+        if (_sizes != (rows, _chooser.Prompt.Length))
         {
-            _detailRows = _chooser.DetailRows;
-            _list.Height = Dim.Fill(_detailRows);
-            _detail.Y = Pos.AnchorEnd(_detailRows);
-            _detail.Height = _detailRows;
+            _sizes = (rows, _chooser.Prompt.Length);
+            _prompt.Width = _chooser.Prompt.Length;
+            _list.Height = Dim.Fill(rows);
+            _detail.Y = Pos.AnchorEnd(rows);
+            _detail.Height = rows;
         }
     }
 }
@@ -485,8 +489,8 @@ internal sealed class PageView : DialogView
         }
 
         var all = _page.Bindings;
-        var hints = all.Where(binding => binding.Word.Length > 0 && binding.Applies())
-            .Select(binding => $"{_context.KeyOf(binding.Name, all)} {binding.Word}");
+        var hints = all.Where(binding => binding.PageLabel.Length > 0 && binding.Applies())
+            .Select(binding => $"{_context.KeyOf(binding.Name, all)} {binding.PageLabel}");
 
         // The result of a search comes first, since the keys may fill the row.
         if (_page.Wanted.Length > 0)

@@ -62,6 +62,6 @@ internal sealed class DraftView : DialogView
     private string DescribeKeysAndPlace()
     {
         var (line, column) = _draft.Place;
-        return $"Ctrl-S sends · Esc cancels · line {line + 1}, column {column + 1}";
+        return $"Press Ctrl-S to send, or Esc to cancel · line {line + 1}, column {column + 1}";
     }
 }

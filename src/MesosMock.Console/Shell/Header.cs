@@ -4,22 +4,6 @@ namespace MesosMock.Console.Shell;
 /// the key bar.</summary>
 internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 {
-    // The shortest length at which the tab titles still differ.
-    private const int TitleShort = 3;
-    private const int TitleMin = 2;
-
-    // The tab styles, from widest to narrowest.
-    private static readonly TabStyle[] TabStyles =
-    [
-        new(pane => $" {pane.Title}", Margin: " "),
-        new(pane => $" {pane.Title}"),
-        new(pane => pane.Title),
-        new(pane => pane.ShortTitle),
-        new(pane => pane.Title[..TitleShort]),
-        new(pane => pane.Title[..TitleMin]),
-        new(_ => ""),
-    ];
-
     // A screen column that no click can reach, used while there is no undo to click.
     private const int NoUndo = int.MaxValue;
 
@@ -30,13 +14,24 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     public bool WriteTabs(TextLine line)
     {
-        foreach (var style in TabStyles)
+        _tabs.Clear();
+        var row = TabRow.Fit(app.Deck, line.Room - 1);
+        foreach (var pane in row.Shown)
         {
-            WriteTabs(style, line.Clear());
-            if (line.Columns <= line.Room)
-            {
-                break;
-            }
+            var isFocused = pane == app.Pane;
+            line.Add(Tone.Key, _tabs.Count > 0 ? row.Gap : " ").Add(isFocused ? "[" : "")
+                .Add(TabRow.KeyOf(pane)).Add(isFocused ? Tone.Title : Tone.Dim, $" {pane.Title}")
+                .Add(Tone.Key, isFocused ? "]" : "");
+            _tabs.Add((line.Columns, () => app.Show(pane)));
+        }
+
+        if (row.Folded is [var first, ..])
+        {
+            // Each click goes on to the next of the folded panes.
+            var later = app.Deck.Tabs.SkipWhile(pane => pane != app.Pane);
+            var next = later.FirstOrDefault(row.Folded.Contains, first);
+            line.Add(Tone.Dim, row.Gap).Add(row.FoldedLabel);
+            _tabs.Add((line.Columns, () => app.Show(next)));
         }
 
         return true;
@@ -44,7 +39,6 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     public void ClickTab(int x) => ClickAt(x, _tabs);
 
-    /// <summary>Writes the key hints that fit into the key bar, with the help at the end.</summary>
     public bool WriteKeys(TextLine line)
     {
         _keys.Clear();
@@ -54,9 +48,9 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
             return true;
         }
 
-        foreach (var hint in ChooseKeys(line.Room).OrderBy(hint => hint.IsHelp))
+        foreach (var key in KeyBar.Choose(app, line.Room))
         {
-            WriteKey(hint.Key, hint.Word, () => app.Run(hint.Binding.Name), line);
+            WriteKey(key.Key, key.Label, () => app.Run(key.Name), line);
         }
 
         return true;
@@ -133,71 +127,10 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         }
     }
 
-    private void WriteTabs(TabStyle style, TextLine line)
-    {
-        _tabs.Clear();
-        foreach (var pane in app.Deck.Tabs)
-        {
-            if (_tabs.Count > 0 && style.Margin.Length == 0)
-            {
-                line.Add(' ');
-            }
-
-            var key = pane.FindOwnKey() ?? "·";
-            var title = style.TitleOf(pane);
-            if (pane == app.Pane)
-            {
-                line.Add(Tone.Key, "[").Add(key)
-                    .Add(Tone.Title, title.Length > 0 ? title : $" {pane.Title}")
-                    .Add(Tone.Key, "]");
-            }
-            else
-            {
-                line.Add(Tone.Key, style.Margin).Add(key)
-                    .Add(Tone.Dim, title).Add(Tone.Key, style.Margin);
-            }
-
-            _tabs.Add((line.Columns, () => app.Show(pane)));
-        }
-    }
-
-    /// <summary>The key hints that fit into the key bar, in the order of their bindings.</summary>
-    private List<KeyHint> ChooseKeys(int width)
-    {
-        var map = app.Context.Keys;
-        var all = app.Bindings;
-        var hints = all.Where(binding => (binding.FindWord() ?? binding.Word).Length > 0)
-            .Where(binding => binding.Applies())
-            .Select(binding => new KeyHint(binding, map.KeysOf(binding, all).FirstOrDefault("")))
-            .Where(hint => hint.Key.Length > 0)
-            .ToList();
-        var mostUsefulFirst = hints.OrderByDescending(hint => hint.IsHelp)
-            .ThenBy(hint => app.Context.Everywhere.Contains(hint.Binding))
-            .ThenBy(hint => hint.Binding.FindRank())
-            .ToArray();
-
-        // The last key hint needs no space after it.
-        var room = width + 1;
-        foreach (var hint in mostUsefulFirst)
-        {
-            var needed = TextColumns.Of($" {hint.Key} {hint.Word} ");
-            if (needed <= room)
-            {
-                room -= needed;
-            }
-            else
-            {
-                hints.Remove(hint);
-            }
-        }
-
-        return hints;
-    }
-
-    /// <summary>A short notification that only repeats the last action's result needs no screen
-    /// line of its own.</summary>
+    /// <summary>A notification that only repeats the last action's result needs lines of its own
+    /// only if that does not fit.</summary>
     private static bool NeedsOwnLine(Toast note, int room) =>
-        !note.IsEcho || TextColumns.Of(note.Text) > room / 2;
+        !note.IsEcho || TextColumns.Of(note.Text) > room - 2;
 
     private void WriteKey(string key, string word, Action click, TextLine line)
     {
@@ -208,32 +141,14 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     private void WriteLastAction(LastAction echo, TextLine line)
     {
-        const int SeparatorsWidth = 6;
+        line.Add(echo.IsRefused ? Tone.Failed : Tone.Text, $" {echo.Effect}");
 
-        // The undo text must always be visible.
-        var room = line.Room - TextColumns.Of(echo.Undo) - 2;
-        var roomOfLineMin = room * 4 / 10;
-        var roomBesideEffect = room - TextColumns.Of(echo.Effect) - SeparatorsWidth;
-        var roomOfLine = Math.Max(roomOfLineMin, roomBesideEffect);
-        line.Add(Tone.Dim, " > ")
-            .Add(Tone.Accent, TextColumns.Fit(echo.Line, roomOfLine))
-            .Add("   ");
-        line.Add(Tone.Text, TextColumns.Fit(echo.Effect, room - line.Columns));
-        if (echo.Undo.Length > 0)
+        // The key bar has the key, too, so this hint gives way to the effect.
+        var undo = $" · {echo.Undo}";
+        if (echo.Undo.Length > 0 && line.Columns + TextColumns.Of(undo) <= line.Room)
         {
-            _undoStart = line.Room - TextColumns.Of(echo.Undo) - 1;
-            line.PadTo(_undoStart).Add(Tone.Key, echo.Undo);
+            _undoStart = line.Columns;
+            line.Add(Tone.Key, undo);
         }
-    }
-
-    /// <param name="TitleOf">The text after a tab's number.</param>
-    /// <param name="Margin">The text that replaces each bracket in the other tabs.</param>
-    private sealed record TabStyle(Func<Pane, string> TitleOf, string Margin = "");
-
-    private sealed record KeyHint(KeyBinding Binding, string Key)
-    {
-        public string Word => Binding.FindWord() ?? Binding.Word;
-
-        public bool IsHelp => Binding.Name == GlobalKeys.Help;
     }
 }

@@ -127,11 +127,7 @@ internal sealed class MainWindow : Runnable
             }
         }
 
-        var stories = _app.KeyOf(GlobalKeys.Stories);
-        _stories.Show(
-            layout.Stories,
-            $"What followed ─ {stories} all · {_app.KeyOf(GlobalKeys.Export)} keep as a test",
-            _panel.Write);
+        _stories.Show(layout.Stories, _panel.Title, _panel.Write);
     }
 
     private void OpenActiveChanges()

@@ -94,7 +94,10 @@ internal sealed class PaneView : FramedView
 
     private int DetailRowsOf(int height)
     {
-        if (height < DetailHeightMin || !IsFocused || _pane.DetailRows == 0)
+        const int FrameAndTitleRows = 3;
+        var hasRoom = height >= DetailHeightMin
+            && height >= FrameAndTitleRows + _pane.RowsBeforeDetail + _pane.DetailRows;
+        if (!hasRoom || !IsFocused || _pane.DetailRows == 0)
         {
             return 0;
         }

@@ -99,7 +99,7 @@ internal static class ScenarioWriter
 
         if (steps.LacksAbsence)
         {
-            notes.Add("The framework was away, but here it stays; so this may pass with the bug.");
+            notes.Add("The framework had disconnected, but here it stays; a bug may not show.");
             title = title is null ? null : $"{title} (without the framework's absence)";
         }
 
@@ -211,7 +211,7 @@ internal static class ScenarioWriter
     {
         if (steps.LacksMessageChange)
         {
-            yield return "An edit or a drop of a message is left out, so the bug may not show.";
+            yield return "An edit or a loss of a message is left out, so the bug may not show.";
         }
 
         if (run.HasGaps)

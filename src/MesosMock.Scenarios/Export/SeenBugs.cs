@@ -154,7 +154,7 @@ internal sealed class SeenBugs
         ];
         if (_frameworkLeftAt is not null)
         {
-            reasons.Add("the framework went away by itself");
+            reasons.Add("the framework disconnected by itself");
         }
 
         if (reasons is [] && HasWeakness)

@@ -249,7 +249,7 @@ internal sealed class StepList
             Down = FindDowntime(failure.Entry, absence.Subscribed) + (StopLead / Speed),
             Moment = moment,
         };
-        step.Notes.Add("The framework was away. Delete this step if you had not stopped it.");
+        step.Notes.Add("The framework was down. Delete this step if you had not stopped it.");
         _steps.Add(step);
         AdvanceTime(step);
         RealTime += step.Down;
@@ -304,7 +304,7 @@ internal sealed class StepList
         if (action.Parsed.Action.Info.Role == ActionRole.HeldMessage)
         {
             LacksMessageChange = true;
-            return "a scenario cannot deliver, edit or drop one certain message "
+            return "a scenario cannot deliver, edit or lose one certain message "
                 + "(tasks drop loses a task's next launch, KILL or update)";
         }
 

@@ -40,7 +40,7 @@ internal sealed class FreshClusterRequest : IClusterHost
         var chosen = view.Stories.FirstOrDefault(known => known.Sequence == source.Story);
         if (chosen?.NeedsMessageChange ?? scenario is { LacksMessageChange: true })
         {
-            return "an edit or a drop of one message cannot be played again; "
+            return "an edit or a loss of one message cannot be replayed; "
                 + "use an action such as tasks drop";
         }
 

@@ -16,7 +16,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
     private const string HadNoFailure = "there was no failure to play, so only the start is tested";
 
-    private const string WithoutMessageChange = "; the edit or drop of a message was left out";
+    private const string WithoutMessageChange = "; the edit or loss of a message was left out";
 
     /// <summary>Receives why the run does not count, before the next attempt begins.</summary>
     public Action<string> OnMiss { get; init; } = _ => { };

@@ -75,7 +75,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
             <text class="end" x="690" y="17">×</text><text x="700" y="16">other end</text>
             <circle class="mark" cx="780" cy="12" r="8"/>
             <text class="number" x="780" y="16">1</text>
-            <text x="794" y="16">what was broken or healed</text>
+            <text x="794" y="16">what was broken or undone</text>
             <rect class="damage" x="1" y="30" width="30" height="16"/>
             <text x="38" y="42">damage: work that is lost or runs twice, or a framework that is
             gone or in a hot loop</text>

@@ -182,6 +182,11 @@ internal sealed class ActionHandlers(EndpointServices services)
         {
             json.WriteString("warning"u8, warning);
         }
+
+        if (result.ShownEffect is { } shown)
+        {
+            json.WriteString("shown_effect"u8, shown);
+        }
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)

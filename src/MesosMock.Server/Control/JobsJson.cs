@@ -8,8 +8,11 @@ internal static class JobsJson
 {
     public const string Member = "jobs";
 
+    public static string TextOf(JobsView jobs, bool isForPage) =>
+        isForPage ? JobsText.Of(jobs) : ReleasedSentences.Of(jobs);
+
     /// <summary>Writes the member <c>jobs</c>, which is null without an account.</summary>
-    public static void Write(JobsView? jobs, Utf8JsonWriter json)
+    public static void Write(JobsView? jobs, Utf8JsonWriter json, bool isForPage = false)
     {
         if (jobs is null)
         {
@@ -18,7 +21,7 @@ internal static class JobsJson
         }
 
         json.WriteStartObject(Member);
-        json.WriteString("text"u8, JobsText.Of(jobs));
+        json.WriteString("text"u8, TextOf(jobs, isForPage));
         json.WriteBoolean("alike"u8, jobs.AreAlike);
         WriteCount("finished", jobs.Finished);
         WriteCount("retried", jobs.Retried);

@@ -58,8 +58,9 @@ internal sealed class OverviewWriter(
         state.Write("waits");
         json.WriteObjects(StateWriter.NoOffers, notes, Write);
         WriteCounts();
-        JobsJson.Write(tested?.Jobs, json);
-        json.WriteObjects(HealthJson.Member, Health, one => HealthJson.Write(one, view, json));
+        JobsJson.Write(tested?.Jobs, json, isForPage: true);
+        json.WriteObjects(
+            HealthJson.Member, Health, one => HealthJson.Write(one, view, json, isForPage: true));
         WriteAgents();
         WriteTasks();
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);

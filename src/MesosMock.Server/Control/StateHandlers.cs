@@ -106,7 +106,8 @@ internal sealed class StateHandlers(EndpointServices services)
     {
         var pairsMax = parts is [_] ? OfferReasons.PairsMax : OfferReasons.WatchedPairsMax;
         return services.Loop.ReadAsync(
-            cluster => new OfferReasons(cluster.Simulator).OfAllFrameworks(pairsMax));
+            cluster => new OfferReasons(cluster.Simulator) { HasReleasedWords = true }
+                .OfAllFrameworks(pairsMax));
     }
 
     /// <summary>Reads an integer query parameter; leaves the number unchanged if the parameter is

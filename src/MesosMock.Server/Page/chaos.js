@@ -16,7 +16,7 @@ const GROUPS = [
     buttons: [
       ["Partition", "agents partition @ --return-after 30s"],
       ["Kill agent", "agents kill @", "final"],
-      ["Heal agent", "agents heal @", "mend"],
+      ["Undo agent's failures", "agents heal @", "undo"],
     ],
   },
   {
@@ -30,7 +30,7 @@ const GROUPS = [
   {
     title: "Faults", note: "for 30 seconds",
     buttons: [
-      ["Half of tasks fail", "ratio set task_failed=0.5 for 30s"],
+      ["Half of tasks fail", "ratio set task_failed=0.5 for 30s --every 10s"],
       ["No offers", "fault add offer.drought --mode all --for 30s"],
       ["Updates twice", "fault add update.duplicate --for 30s"],
       ["Lose launches", "fault add launch.lost --for 30s"],
@@ -42,7 +42,7 @@ const GROUPS = [
       ["Master failover", "master failover"],
       ["Pause time", "time pause"],
       ["Undo", "undo"],
-      ["Heal everything", "heal", "mend"],
+      ["Undo all failures", "heal", "undo"],
       ["Reset cluster", RESET, "final"],
     ],
   },
@@ -149,7 +149,7 @@ async function act(line, warning = "", noTargetText = undefined) {
     if (!await mayRun(line, warning, noTargetText)) return false;
     const { status, body, error } = await call("actions", { action: line });
     if (body) {
-      showResult("good", body.action, `Done: ${body.effect}`);
+      showResult("good", body.action, `Done: ${body.shown_effect ?? body.effect}`);
     } else if (status === 0) {
       showResult("warn", line, `${error} The action may have run.`);
     } else {

@@ -145,7 +145,7 @@ function agentCard() {
     const { items, total } = agent.tasks;
     setClass(node, `agent ${toneOf(agent.state)}`);
     pick(agent, shorten(agent.id));
-    setBadge(badge, toneOf(agent.state), agent.state);
+    setBadge(badge, toneOf(agent.state), shownWordOf(agent.state));
     setText(host, agent.hostname);
     host.title = `${agent.hostname}: ${agent.used_cpus} of ${agent.cpus} CPUs in use`;
     const percent = (100 * agent.used_cpus / agent.cpus) || 0; // 0 of 0 CPUs is NaN
@@ -165,7 +165,7 @@ function taskCell() {
     const name = count <= NAMED_CELLS_MAX ? task.label : "";
     setClass(node, task.unknown ? "cell good unknown" : `cell ${tone}`);
     setText(node, task.twice && name ? `${name} twice` : name);
-    node.title = `${task.id}: ${task.unknown ? "runs on, unknown to the master" : state}`;
+    node.title = `${task.id}: ${task.unknown ? "keeps running, unknown to the master" : state}`;
     node.dataset.chosen = isChosen("task", task);
     node.onclick = () => choose("task", task);
   }];
@@ -277,6 +277,11 @@ function showStories({ stories, run }) {
   showCount("stories", stories.items.length, stories.total, "", ", the newest first");
 }
 
+/** The console's word for a value of the API. */
+function shownWordOf(value) {
+  return { open: "pending", awaited: "reregistering" }[value] ?? value;
+}
+
 function storyRow() {
   const title = element("b");
   const badge = element("span");
@@ -289,7 +294,7 @@ function storyRow() {
   const node = element("li", "", title, badge, open, earlier, steps, end, details, note);
   return [node, story => {
     setText(title, `#${story.seq} ${story.title}`);
-    setBadge(badge, toneOf(story.shown_verdict), story.shown_verdict);
+    setBadge(badge, toneOf(story.shown_verdict), shownWordOf(story.shown_verdict));
     open.setAttribute("aria-label", `Show story ${story.seq} in the timeline`);
     open.onclick = () => showStoryInTimeline(story.seq);
 
@@ -379,13 +384,13 @@ function faultRow() {
   const name = element("b");
   const badge = element("span");
   const note = element("span", "hint");
-  const heal = element("button", "mend act", "Heal");
+  const heal = element("button", "undo act", "Undo");
   return [element("li", "", name, badge, note, heal), fault => {
     setText(name, fault.name);
     setBadge(badge, toneOf(fault.state), fault.state);
     setText(note, fault.note);
     heal.hidden = !fault.healLine;
-    heal.setAttribute("aria-label", `Heal ${fault.name}`);
+    heal.setAttribute("aria-label", `Undo ${fault.name}`);
     heal.onclick = () => act(fault.healLine);
   }];
 }

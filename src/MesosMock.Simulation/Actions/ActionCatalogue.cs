@@ -140,6 +140,10 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// </summary>
     internal Func<string, ParsedAction, string>? StoryTitle { get; init; }
 
+    /// <summary>A word of the effect, and what <see cref="ActionResult.ShownEffect"/> has in its
+    /// place.</summary>
+    internal (string Recorded, string Shown)? ShownWord { get; init; }
+
     /// <summary>Says which parameter of a line has no effect beside the others, before the action
     /// runs; null for none.</summary>
     internal Func<ActionContext, string?> DescribeIgnored { get; init; } = _ => null;

@@ -22,6 +22,10 @@ public sealed record ActionResult(
     /// <summary>Why the action may not do what was meant; null for no such reason. It is not part
     /// of the effect, of which record files have a digest.</summary>
     internal string? Warning { get; init; }
+
+    /// <summary>The effect in the screen's words; null if it has those. The effect itself keeps its
+    /// released words, since record files have a digest of it.</summary>
+    internal string? ShownEffect { get; init; }
 }
 
 /// <summary>The outcome of an action: it was done, or it was refused.</summary>
@@ -33,6 +37,9 @@ internal sealed record ActionOutcome
 
     /// <inheritdoc cref="ActionResult.Warning"/>
     public string? Warning { get; init; }
+
+    /// <inheritdoc cref="ActionResult.ShownEffect"/>
+    public string? ShownEffect { get; init; }
 
     public ActionFacts Facts { get; init; } = ActionFacts.None;
 

@@ -299,8 +299,8 @@ public sealed record FaultOptions
     /// <value>0 s and above. Default 0 s.</value>
     public TimeSpan Cooldown { get; init; }
 
-    /// <summary>Time after which the fault heals by itself.</summary>
-    /// <value>Default null: the fault stays until it is healed.</value>
+    /// <summary>Time after which the fault ends by itself.</summary>
+    /// <value>Default null: the fault stays until it is undone.</value>
     public TimeSpan? For { get; init; }
 
     /// <summary>Whether the fault is a dry run: its firings are written to the journal but have no

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Views;
 
 /// <summary>A failure or a setting that lasts until it is ended.</summary>
 /// <param name="Kind">The kind of change.</param>
-/// <param name="Text">A short label, such as <c>S2 cut off</c>.</param>
+/// <param name="Text">A short label, such as <c>S2 partitioned</c>.</param>
 /// <param name="EndLine">The action that ends the change.</param>
 internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string EndLine)
 {
@@ -196,12 +196,13 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         // The rule of a failover outlasts the time without a leader, which the user has asked for.
         var untilLeader = fault.LeadsAt > now ? fault.LeadsAt : null;
         var text = FaultNames.Of(fault.FaultId);
+        var times = fault.Fired == 1 ? "once" : $"{fault.Fired:N0} times";
         var target = fault.Target is null ? "" : $"on {ShortNames.Of(fault.Target)}, ";
         return new ActiveChange(ActiveChangeKind.Fault, text, $"fault heal {fault.Number}")
         {
             Rule = fault.Number,
             Until = fault.LeadsAt is null ? fault.HealsAt : untilLeader,
-            Note = $"{target}fired {fault.Fired:N0}",
+            Note = $"{target}fired {times}",
         };
     }
 

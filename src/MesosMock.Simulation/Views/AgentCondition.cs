@@ -48,7 +48,14 @@ internal static class AgentConditions
         _ => null,
     };
 
-    public static string WordOf(AgentCondition condition) => condition == AgentCondition.CutOff
-        ? "cut off"
-        : condition.ToString().ToLowerInvariant();
+    public static string WordOf(AgentCondition condition) => condition switch
+    {
+        AgentCondition.CutOff => "partitioned",
+        AgentCondition.Dead => "killed",
+        AgentCondition.Awaited => "reregistering",
+        _ => TextTypes.WordOf(condition),
+    };
+
+    public static string ReleasedWordOf(AgentCondition condition) =>
+        condition == AgentCondition.CutOff ? "cut off" : TextTypes.WordOf(condition);
 }

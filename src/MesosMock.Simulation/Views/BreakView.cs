@@ -20,7 +20,7 @@ internal sealed record BreakpointView(int Number, string Expression, int Hits, i
         var note = Counts.Of(Hits, "hit");
         if (LostUpdates > 0)
         {
-            note += $", drops the retries of {Counts.Of(LostUpdates, "update")}";
+            note += $", loses the retries of {Counts.Of(LostUpdates, "update")}";
         }
 
         var text = $"break {ShortNames.Of(Expression)}";

@@ -28,7 +28,7 @@ internal sealed record RatioCause(string Part, string Whole)
             "task_error" => ("refusing", launches),
             "task_lost_recovered" => ("bringing back", "of lost tasks"),
             "agent_killed" => ("killing", agents),
-            "agent_partitioned" => ("cutting off", agents),
+            "agent_partitioned" => ("partitioning", agents),
             "agent_restarted" => ("restarting", agents),
             "agent_new_id" => ("giving new ids to", agents),
             "agent_gone" => ("marking", $"{agents} as gone"),

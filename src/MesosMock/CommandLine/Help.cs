@@ -48,8 +48,8 @@ internal static class HelpPages
         ["demo"] = new(
             "mesosmock help console",
             [
-                ("mesosmock demo", "press c: cuts off an agent, and its tasks move"),
-                ("mesosmock demo --bug crashes", "press f d: drops a task, and the demo crashes"),
+                ("mesosmock demo", "press c to partition an agent; its tasks move"),
+                ("mesosmock demo --bug crashes", "press f d to drop a task; the demo crashes"),
                 ("mesosmock demo --headless --port 0", "without a console, on a free port"),
                 ("mesosmock demo --production",
                     "three masters, TLS, credentials and ACLs; :log shows how to connect"),

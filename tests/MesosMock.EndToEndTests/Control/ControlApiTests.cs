@@ -32,6 +32,18 @@ public sealed class ControlApiTests
         Assert.False(state.TryGetProperty("tasks", out _));
     }
 
+    [Fact]
+    public async Task An_undo_keeps_its_released_effect_beside_the_words_of_the_screen()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        await master.Control.ActAsync("agents partition agent(S1)");
+
+        var (_, body) = await master.Control.ActAsync("agents heal agent(S1)");
+
+        Assert.Contains("healed", Text(body, "effect"));
+        Assert.Equal("agent S1: failures undone", Text(body, "shown_effect"));
+    }
+
     [Theory]
     [InlineData("agents kil agent(S0)", 400, "agents kill")]
     [InlineData("agents kill agent(S7)", 404, "agent:S0")]

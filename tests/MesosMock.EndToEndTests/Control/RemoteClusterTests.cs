@@ -77,7 +77,7 @@ public sealed class RemoteClusterTests
         Assert.Null(forecasts[1]);
         var view = await looker.UntilAsync(view => view.AllAgents[1].IsPartitioned);
         Assert.Equal(result.Sequence, Assert.Single(view.Stories).Sequence);
-        Assert.Equal("S1 cut off", Assert.Single(view.ActiveChanges).Text);
+        Assert.Equal("S1 partitioned", Assert.Single(view.ActiveChanges).Text);
     }
 
     [Theory]

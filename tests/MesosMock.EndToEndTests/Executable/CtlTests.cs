@@ -31,7 +31,7 @@ public sealed class CtlTests
         Assert.Contains("mesos-agent-1", agents);
         Assert.StartsWith("{\"seq\":", raw);
         Assert.Matches(@"(?s)^#\d+ partition agent S1.*\n +\+0.0s +undo", stories);
-        Assert.Matches(@"\n    (open|pass|unclear): ", stories);
+        Assert.Matches(@"\n    (pending|pass|unclear): ", stories);
         Assert.Contains("did you mean \"kill\"?", error);
         Assert.Contains("count(task:*) is 0, not == 1", misses);
     }

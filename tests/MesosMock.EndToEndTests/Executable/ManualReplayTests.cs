@@ -26,7 +26,7 @@ public sealed class ManualReplayTests
         using var fresh = new Demo(mock);
         await UntilLoggedAsync(mock, "replay, ");
 
-        Assert.Contains("replay, pass: force FAILED on task web-1", mock.Errors);
+        Assert.Contains("replay, pass: fail task web-1", mock.Errors);
     }
 
     [LinuxFact(Linux.Processes)]

@@ -25,7 +25,7 @@ public sealed class ScenarioCheckTests : IDisposable
     [InlineData("do = 'panik'", "--seed=1", "a.toml:1: step 1: do: ")]
     [InlineData("do = 'work'", "--seed=1", "needs --work CMD")]
     [InlineData("wait = 'process(EXITED)'", "--seed=1", "needs the framework's command")]
-    [InlineData("do = 'panic'", "python3", "the framework's command follows --")]
+    [InlineData("do = 'panic'", "python3", "put -- before your framework's command")]
     [InlineData("do = 'panic'", "--set=a=1", "no file has a variable \"a\"")]
     [InlineData("do = 'panic'", "--json=a.toml", "would be replaced by the report")]
     public async Task An_invalid_scenario_exits_with_2_before_anything_starts(

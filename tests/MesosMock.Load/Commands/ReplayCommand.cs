@@ -44,7 +44,7 @@ internal static class ReplayCommand
             string[] more = ["--like-mesos", "--", "python3", script, "{url}"];
             await using var mock = await ConsoleProcess.StartAsync(
                 server, port => $"port = {port}\n{keys}", isHeadless: false, more);
-            await mock.WaitForAsync("3 running", ending);
+            await mock.WaitForAsync("3 tasks running", ending);
             mock.Press("f");
             mock.Press("d");
             await mock.WaitForAsync("exited with code 1", ending);

@@ -20,9 +20,9 @@ public sealed class TutorialTests
         await RunAsync(plantBug, screen.Folder);
         await screen.EnterAsync($"cd {screen.Folder}");
         await screen.StartMockAsync(startMock.ReplaceOnce("mesosmock", "--seed 7"));
-        await screen.WaitForMatchAsync("(?s)3 running.*▸● web");
+        await screen.WaitForMatchAsync("(?s)3 tasks running.*▸● web");
         await screen.PressAsync("f", "d");
-        await screen.WaitForAsync("V shortens the time limit");
+        await screen.WaitForAsync("V to shorten the time limit");
         await screen.PressAsync("V", "1", "0", "s", "Enter");
         await screen.WaitForAsync("✖ fail: 1 task still missing");
         await screen.PressAsync(".");

@@ -24,23 +24,24 @@ test("every button does what it says", async t => {
   await press("Kill task", "tasks kill");
   await sees(page, "#tasks tr", "killed");
 
-  // From here on nothing heals by itself.
+  // From here on nothing ends by itself.
   assert.ok((await press("Pause time", "time pause")).clock.paused);
   assert.ok((await press("Partition", "partition")).agents.some(agent => agent.partitioned));
-  assert.ok(!(await press("Heal agent", "heal")).agents.some(agent => agent.partitioned));
+  const undone = await press("Undo agent's failures", "heal");
+  assert.ok(!undone.agents.some(agent => agent.partitioned));
   assert.equal((await press("Half of tasks fail", "ratio set")).ratios.task_failed, 0.5);
-  assert.equal((await press("Undo", "undid")).ratios.task_failed, 0);
+  assert.equal((await press("Undo", "undone")).ratios.task_failed, 0);
   await press("No offers", "offer.drought");
   await press("Updates twice", "update.duplicate");
   assert.equal((await press("Lose launches", "launch.lost")).faults.length, 3);
-  assert.equal((await press("Heal 3. launch.lost", "fault heal 3")).faults[2].state, "healed");
-  await press("Heal everything", "heal");
+  assert.equal((await press("Undo 3. launch.lost", "fault heal 3")).faults[2].state, "healed");
+  await press("Undo all failures", "heal");
   await sees(page, "#faults-count", "None armed");
   assert.equal((await press("Disconnect", "disconnect")).frameworks[0].state, "disconnected");
   await button(page, "shop").click();
   assert.deepEqual((await press("Remove", "frameworks remove", true)).frameworks, []);
 
-  // To heal everything has resumed time.
+  // The undo of all failures has resumed time.
   await press("Pause time", "time pause");
   await press("Master failover", "master failover");
   await sees(page, "#link", "fails over");
@@ -163,11 +164,11 @@ test("the timeline shows missing work, and a long story is folded", async t => {
   const ids = Array.from({ length: 40 }, (_, number) => `web-${number}`);
   await launch(mock, "shop", ids);
   const page = await open(t, mock.url);
-  await sees(page, "#timeline li", /40 tasks[^]*ran on/);
+  await sees(page, "#timeline li", /40 tasks[^]*kept running/);
 
   await mock.act("tasks force task(web-0) FAILED");
   await sees(page, "#timeline li", /web-0[^]*✖[^]*missing for/);
-  await sees(page, "#timeline .mark", "force FAILED");
+  await sees(page, "#timeline .mark", "fail task");
   await sees(page, "#stories p", /still missing[^]*fails in \d/);
   await sees(page, "#health li", /recovering[^]*shop[^]*39\/40 services, web-0 missing/);
   await page.getByRole("button", { name: /^Show story/ }).click();

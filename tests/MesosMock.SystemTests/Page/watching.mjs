@@ -10,7 +10,7 @@ test("it counts the jobs, and lists a lost one with its name as text", async t =
   const mock = await startMock(t, `framework = { kind = "queue" }`);
   const page = await open(t, mock.url);
   await launch(mock, "shop", ["<i>one", "two"]);
-  await sees(page, "#jobs-line", "jobs: 0 finished, 0 retried, 0 lost, 0 twice");
+  await sees(page, "#jobs-line", "jobs: none finished");
 
   await mock.act("tasks force task(*one) TASK_FAILED");
   await sees(page, "#jobs-line.warn", "1 lost");

@@ -39,7 +39,7 @@ public sealed class PictureTests
         await LetChartGrowAsync(screen, uptimeSeconds: 80);
 
         await ManualPictures.TakeAsync(
-            screen, "board.svg", "200 agents", @"r4 .*\? \? \?", "300/300 services", "━ running");
+            screen, "board.svg", "200 agents", @"r4 .*\? \? \?", "300/300 services", "running ╌");
     }
 
     [FactWith("tmux", "python3")]
@@ -52,7 +52,7 @@ public sealed class PictureTests
         await screen.PressAsync("V");
 
         await ManualPictures.TakeAsync(
-            screen, "expectation.svg", @"kind service \(guessed\)", @"services 3 \(guessed\)");
+            screen, "expectation.svg", @"framework service \(guessed\)", @"services 3 \(guessed\)");
     }
 
     [BrowserFact("tmux", "python3")]

@@ -28,7 +28,7 @@ public sealed class RunReportTests
             tail -n 5 log
             """,
             exitCode: 0,
-            @"2 verdicts: 2 fail fail #\d+ force FAILED on task web-1.1: .* fail replay of "
+            @"2 verdicts: 2 fail fail #\d+ fail task web-1.1: .* fail replay of "
                 + @"force FAILED .*\(cluster 2\).* report: run.html ran .* tasks: 6 launched");
 
     [FactWith("python3")]

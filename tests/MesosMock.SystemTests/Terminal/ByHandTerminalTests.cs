@@ -27,11 +27,11 @@ public sealed class ByHandTerminalTests
         var start = $"{Start} {screen.Url.GetLeftPart(UriPartial.Authority)}";
         await screen.WaitForAsync("Point your framework at");
         await second.EnterAsync($"cd {second.Folder}; {start}");
-        await screen.WaitForMatchAsync("(?s)3 running.*▸● web");
+        await screen.WaitForMatchAsync("(?s)3 tasks running.*▸● web");
 
         await screen.PressAsync("f", "d");
         await second.WaitForAsync(CrashesAtDrop.Symptom);
-        await screen.WaitForAsync(". plays this again");
+        await screen.WaitForAsync(". to replay the failure");
         await File.WriteAllTextAsync(framework, Recipe.TextOf(CrashesAtDrop.Sample));
         await screen.PressAsync(".");
         await screen.WaitForAsync("start your framework now");
@@ -56,7 +56,7 @@ public sealed class ByHandTerminalTests
     [FactWith("tmux")]
     public async Task One_key_of_a_remote_console_gives_the_demo_a_clean_board_without_its_bug()
     {
-        const string Clean = @"(?s)\A(?!.*✖ (1|fail)).*5/5 services.*";
+        const string Clean = @"(?s)\A(?!.*(verdicts:|✖ fail)).*5/5 services.*";
         await using var screen = await TmuxScreen.OpenMockAsync("demo");
         await using var remote = await TmuxScreen.OpenAsync();
         await remote.EnterAsync($"{MockProgram.Path} console {screen.Url}");
@@ -64,15 +64,34 @@ public sealed class ByHandTerminalTests
         await screen.PressAsync("P", "1");
         await screen.WaitForAsync("to trigger the bug");
         await screen.PressAsync("f", "d");
-        await screen.WaitForAsync("✖ 1");
-        await remote.WaitForAsync("✖ 1");
+        await screen.WaitForAsync("verdicts: 1 failed");
+        await remote.WaitForAsync("verdicts: 1 failed");
 
         await remote.PressAsync("C-r");
+        await remote.WaitForAsync("not exported");
+        await remote.PressAsync("y");
 
         await screen.WaitForMatchAsync($"{Clean}to plant a bug");
-        await remote.WaitForMatchAsync($"{Clean}Break something");
+        await remote.WaitForMatchAsync($"{Clean}Select a task");
         await screen.PressAsync("q", "Enter");
         await screen.WaitForMatchAsync(@"fail #\d+ .*exited with code 1");
+    }
+
+    [TheoryWith("tmux")]
+    [InlineData("C-r ?", "1 framework  5 agents")]
+    [InlineData("C-r m", "1 framework  5 agents")]
+    [InlineData(". y ?", "replay: .* 1 framework")]
+    public async Task Keys_may_arrive_while_the_cluster_is_replaced(string keys, string status)
+    {
+        await using var screen = await TmuxScreen.OpenMockAsync("demo");
+        await screen.WaitForAsync("5/5 services");
+        await screen.TypeAsync(":agents add\r");
+        await screen.WaitForAsync("6 agents ·");
+
+        // The keys arrive together, so the last one opens its dialog before the new cluster comes.
+        await screen.PressAsync(keys.Split(' '));
+
+        await screen.WaitForMatchAsync(status);
     }
 
     [FactWith("tmux")]
@@ -95,9 +114,9 @@ public sealed class ByHandTerminalTests
         async Task ResetAsync()
         {
             await screen.TypeAsync(":agents add\r");
-            await screen.WaitForAsync("3 agents ·");
+            await screen.WaitForAsync("Board ─ 3 agents");
             await screen.PressAsync("C-r");
-            await screen.WaitForAsync("2 agents ·");
+            await screen.WaitForAsync("Board ─ 2 agents");
         }
     }
 }

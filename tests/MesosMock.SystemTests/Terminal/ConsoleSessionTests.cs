@@ -65,9 +65,9 @@ public sealed class ConsoleSessionTests
         await screen.PressAsync("6", "t", "Home");
         await screen.TypeAsync("50 for ");
         await screen.PressAsync("Enter");
-        await screen.WaitForAsync("→ 0.00");
+        await screen.WaitForAsync("left, then 0%");
         await screen.PressAsync("u");
-        await screen.WaitForAsync("undid");
+        await screen.WaitForAsync("undone: set ratios");
     }
 
     private static async Task RescindAndKillAsync(TmuxScreen screen, Process node)
@@ -77,11 +77,11 @@ public sealed class ConsoleSessionTests
         await screen.PressAsync("5");
         _ = await screen.WaitForMatchAsync(@"▸ \w{4}-O\d");
         await screen.PressAsync("x", "r");
-        await screen.WaitForAsync("offers rescind offer");
+        await screen.WaitForAsync("rescinded");
         using var go = Process.Start("kill", ["-CONT", $"{node.Id}"]);
         await screen.PressAsync("3", "Home", "K");
         await screen.WaitForAsync("y confirm");
         await screen.PressAsync("y");
-        _ = await screen.WaitForMatchAsync(@"▸ S0.*unreachable");
+        _ = await screen.WaitForMatchAsync(@"▸ S0.*killed");
     }
 }

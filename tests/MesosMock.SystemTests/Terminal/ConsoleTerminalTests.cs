@@ -17,7 +17,7 @@ public sealed class ConsoleTerminalTests
         await screen.PressAsync("3");
         await screen.WaitForAsync("mesos-agent-1");
         await screen.PressAsync("x", "p");
-        await screen.WaitForAsync("u heals");
+        await screen.WaitForAsync("press u to undo");
         await screen.WaitForAsync("unreachable");
         await screen.PressAsync("q");
 

@@ -82,7 +82,7 @@ public sealed class DebugTerminalTests
         await screen.WaitForAsync("time stands still");
         await screen.EnterAsync("op state.lower()");
         await screen.WaitForAsync("'task_dropped'");
-        await screen.WaitForAsync("types a command");
+        await screen.WaitForAsync("to type a command");
         await screen.EnterAsync("oc");
 
         await screen.WaitForAsync("pass: recovered");

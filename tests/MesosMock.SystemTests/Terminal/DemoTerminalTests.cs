@@ -7,7 +7,7 @@ namespace MesosMock.SystemTests.Terminal;
 [Trait(Tier.Name, Tier.System)]
 public sealed class DemoTerminalTests
 {
-    private const string Ready = "(?s)8 running.*▸● (web|api|db)";
+    private const string Ready = "(?s)8 tasks running.*▸● (web|api|db)";
 
     [FactWith("tmux")]
     public Task Each_bug_fails_with_its_own_picture_and_the_replay_passes_without_it() =>
@@ -47,7 +47,7 @@ public sealed class DemoTerminalTests
     {
         var sample = Path.Combine(Checkout.Root, "samples", "python", "framework.py");
         await using var screen = await TmuxScreen.OpenMockAsync($"-- python3 {sample} {{url}}");
-        await screen.WaitForAsync("3 running");
+        await screen.WaitForAsync("3 tasks running");
 
         await screen.EnterAsync(":demo");
 
@@ -79,7 +79,7 @@ public sealed class DemoTerminalTests
     private static async Task CrashAndReplayAsync(string command, params string[] keys)
     {
         await using var screen = await OpenAsync(command);
-        await screen.WaitForAsync("What followed");
+        await screen.WaitForAsync("Next step");
         await screen.WaitForMatchAsync("[Pp]ress [DP] to ");
         await screen.PressAsync(keys);
         await screen.WaitForMatchAsync(Ready);
@@ -94,9 +94,9 @@ public sealed class DemoTerminalTests
 
     private static async Task RemoveBugAndReplayAsync(TmuxScreen screen)
     {
-        await screen.WaitForAsync("P 0 removes the bug");
+        await screen.WaitForAsync("P 0 to remove the bug");
         await screen.PressAsync("P", "0");
-        await screen.WaitForAsync("Press . to play");
+        await screen.WaitForAsync("Press . to replay");
         await screen.PressAsync(".");
         await screen.WaitForAsync("✓ replay, pass");
     }

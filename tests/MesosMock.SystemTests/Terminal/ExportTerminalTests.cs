@@ -13,7 +13,7 @@ public sealed class ExportTerminalTests
         await screen.PressAsync("D");
         await screen.WaitForAsync("web-1");
         await screen.PressAsync("3", "x", "p");
-        await screen.WaitForAsync("u heals");
+        await screen.WaitForAsync("press u to undo");
 
         await screen.PressAsync("8", "E", "Enter");
 
@@ -30,7 +30,7 @@ public sealed class ExportTerminalTests
         await screen.PressAsync("3");
         await screen.WaitForAsync("mesos-agent-0");
         await screen.PressAsync("x", "p");
-        await screen.WaitForAsync("u heals");
+        await screen.WaitForAsync("press u to undo");
 
         await screen.PressAsync("8", "E", "Enter");
         await screen.WaitForAsync("mesosmock scenario run scenario.toml -- YOUR-FRAMEWORK '{url}'");

@@ -18,18 +18,18 @@ public sealed class JobsTerminalTests
         await screen.StartMockAsync(CommandOfReadme
             .ReplaceOnce("mesosmock", "--seed 7")
             .ReplaceOnce("./my-framework", "python3 jobs.py"));
-        await screen.WaitForAsync("3/3 services  time limit 2 min");
+        await screen.WaitForAsync("3/3 services");
 
         await screen.PressAsync("V");
         await screen.WaitForAsync("tasks finish after");
         await screen.PressAsync("2", "s", "Enter");
-        await screen.WaitForMatchAsync(@"jobs +time limit 2 min.*\n.*jobs: ");
+        await screen.WaitForMatchAsync(@"✓ jobs.*\n.*jobs: ");
         await screen.WaitForMatchAsync(@"job-([4-9]|\d\d)");
 
         await screen.WaitForAsync("R ratio");
         await screen.PressAsync("R", "5", "0", "Enter");
         await screen.WaitForMatchAsync(@"✖ job-\S+ +FAILED");
-        await screen.WaitForMatchAsync(@"◐ open: so far [1-9]\d* of \d+ recovered");
+        await screen.WaitForMatchAsync(@"◐ pending: so far [1-9]\d* of \d+ recovered");
 
         // A fresh cluster keeps the run time. The console asks first if no failure is under way.
         await screen.PressAsync(".");

@@ -25,7 +25,7 @@ public sealed class LintTerminalTests
         call.Send("POST", Scheduler, $$"""{"type":"REVIVE",{{id}}}""", Json);
 
         Assert.Equal(400, (await call.ReadResponseAsync()).Status);
-        await screen.WaitForAsync("lint ✖1");
+        await screen.WaitForAsync("lint: 1 error");
         await screen.PressAsync("9");
         _ = await screen.WaitForMatchAsync(
             @"(?s)error +CALL-STREAM-ID +a·\[2Jb +REVIVE.*remedy: Take Mesos-Stream-Id");

@@ -14,7 +14,7 @@ public sealed class MastersTerminalTests
             $"(?s)leader :{screen.Url.Port}.*master 1 leads :{screen.Url.Port}.*follows 1");
 
         await screen.PressAsync("m");
-        _ = await screen.WaitForMatchAsync("f +fail master over");
+        _ = await screen.WaitForMatchAsync("f +master failover");
         await screen.PressAsync("f");
 
         _ = await screen.WaitForMatchAsync(

@@ -49,7 +49,7 @@ public sealed class ReplayTerminalTests
         var bug = new SampleBug("if STATE_FILE and os", "if False and os", "restart, fail");
         await using var screen = await TmuxScreen.OpenAsync();
         var framework = await StartAsync(screen, bug.BrokenSource);
-        await screen.WaitForAsync("Break something");
+        await screen.WaitForAsync("Select a task");
 
         await screen.TypeAsync("Xscheduler-restart");
         await screen.WaitForAsync("process is killed");
@@ -68,7 +68,7 @@ public sealed class ReplayTerminalTests
         await screen.EnterAsync($"cd {screen.Folder}");
         await screen.StartMockAsync(
             CommandOfManual.ReplaceOnce("mesosmock", "--seed 7 --color true"));
-        await screen.WaitForAsync("3 running");
+        await screen.WaitForAsync("3 tasks running");
         return framework;
     }
 }

@@ -215,13 +215,13 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
         relay.IsDown = true;
         await UntilAsync("");
-        await UntilLoggedAsync("is away");
-        var (told, connections) = (_log.Count("is away"), relay.Connections);
+        await UntilLoggedAsync("is not connected");
+        var (told, connections) = (_log.Count("is not connected"), relay.Connections);
         Update(group, "b c");
         await Patience.UntilAsync(
             () => Task.FromResult(relay.Connections < connections + 2 ? "more attempts" : null));
 
-        Assert.Equal(told, _log.Count("is away"));
+        Assert.Equal(told, _log.Count("is not connected"));
         relay.IsDown = false;
         await UntilAsync("b c");
         await UntilLoggedAsync("has expired");
@@ -242,7 +242,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
         await UntilAsync("a b");
         Assert.Equal(before[0], (await server.AskAsync("nodes", _path))[0]);
-        Assert.Equal(0, _log.Count("is away"));
+        Assert.Equal(0, _log.Count("is not connected"));
     }
 
     [FactWithZooKeeper]
@@ -408,7 +408,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
         await screen.StartMockAsync(
             $"--like-mesos --zk zk://127.0.0.1:{server.Port}{_path} -- "
                 + "/usr/bin/python3 detect.py {zk}");
-        await screen.WaitForAsync("3 running");
+        await screen.WaitForAsync("3 tasks running");
         await screen.WaitForAsync("▸● web");
         await screen.PressAsync("f", "f");
         await screen.WaitForAsync("ZeroDivisionError");

@@ -80,7 +80,7 @@ public sealed class ForecastTests
     [InlineData(
         "frameworks no-offers framework:web", "offers web nothing new; outstanding offers stay")]
     [InlineData("tasks kill task:web-1", "ends web-1 as TASK_KILLED")]
-    [InlineData("tasks force task:web-* FAILED", "tells that 4 tasks are TASK_FAILED")]
+    [InlineData("tasks force task:web-* FAILED", "reports 4 tasks as TASK_FAILED")]
     public void The_mock_predicts_the_effect_of_a_control_action_before_it_runs(
         string line, string expected) =>
         Assert.Equal(expected, Forecast(line));
@@ -127,9 +127,9 @@ public sealed class ForecastTests
         _cluster.Advance(1);
 
         Assert.Equal(
-            "tells that late-0 is TASK_FAILED once web has acknowledged TASK_STARTING",
+            "reports late-0 as TASK_FAILED once web has acknowledged TASK_STARTING",
             Forecast("tasks force task:late-0 FAILED"));
-        Assert.Equal("tells that late-0 is TASK_LOST", Forecast("tasks force task:late-0 LOST"));
+        Assert.Equal("reports late-0 as TASK_LOST", Forecast("tasks force task:late-0 LOST"));
     }
 
     [Fact]

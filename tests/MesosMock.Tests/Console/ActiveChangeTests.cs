@@ -7,15 +7,15 @@ namespace MesosMock.Tests.Console;
 public sealed class ActiveChangeTests
 {
     [SampledTheory(3)]
-    [InlineData("agents kill agent(S0)", "✖ S0 dead")]
-    [InlineData("agents partition agent(S0,S1)", "? S0, S1 cut off 0:59")]
+    [InlineData("agents kill agent(S0)", "✖ S0 killed")]
+    [InlineData("agents partition agent(S0,S1)", "? S0, S1 partitioned 0:59")]
     [InlineData("agents restart agent(S0)", "S0 restarting 0:04")]
     [InlineData("agents deactivate agent(S0)", "S0 deactivated")]
     [InlineData("offers withhold agent(S0)", "no offers from S0")]
     [InlineData("frameworks no-offers all --for 30s", "no offers to flawed 0:29")]
     [InlineData("fault add update.lost --for 2m", "fault update.lost 1:59")]
-    [InlineData("master failover", "master failover 0:04")]
-    [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of jobs 0:59")]
+    [InlineData("master failover", "master failover, 0:04 left")]
+    [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of jobs, 0:59 left")]
     [InlineData("ratio set agent_killed=0.01", "killing 1% of agents/min")]
     [InlineData("ratio set delay_task_starting=9s", "delay_task_starting 9s")]
     [InlineData("time pause", "‖ paused")]
@@ -70,7 +70,7 @@ public sealed class ActiveChangeTests
 
         console.Terminal.Click(40, 0);
 
-        Assert.Contains("a letter ends it", console.Screen);
+        Assert.Contains("Press a letter to undo one", console.Screen);
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class ActiveChangeTests
     {
         var console = new PlayedConsole(50, 24).Press("c Right K y , R 5 Enter 4");
 
-        Assert.Matches("‖ paused .* 4 active: F", console.Screen.Split('\n')[0]);
+        Assert.Matches("‖ paused .* press F for 4 active faults", console.Screen.Split('\n')[0]);
     }
 
     [Fact]
@@ -107,11 +107,11 @@ public sealed class ActiveChangeTests
     public void A_failover_counts_down_to_the_next_leader_everywhere()
     {
         var console = new PlayedConsole(120, 35).Press("m f");
-        Assert.Contains("leads in 5s", console.Screen);
+        Assert.Contains("no master for 5s, then", console.Screen);
 
         var screen = console.Wait(1).Screen;
 
-        Assert.Contains("master failover 0:04", screen);
+        Assert.Contains("master failover, 0:04 left", screen);
         Assert.Contains("a master leads in 0:04", screen);
     }
 
@@ -124,14 +124,14 @@ public sealed class ActiveChangeTests
             + console.Press("u ,").Wait(1).Screen;
 
         Assert.Contains("fault update.duplicate", screens);
-        Assert.Contains("u undoes tasks duplicate", screens);
+        Assert.Contains("u to undo \"duplicate updates\"", screens);
         Assert.DoesNotMatch(@"fault \d|undo \d|undoes #|repair of", screens);
     }
 
     [Theory]
     [InlineData(80, "task_failed=0.2 task_lost=0.1", "failing 20%, losing 10% of jobs")]
     [InlineData(80, "task_failed=0.2 agent_partitioned=0.1", "failing 20% of jobs .* \\+1 ratio")]
-    [InlineData(120, "task_failed=0.2 agent_partitioned=0.1", "jobs .* cutting off 10% of agents")]
+    [InlineData(120, "task_failed=0.2 agent_partitioned=0.1", "jobs .* partitioning 10% of agents")]
     [InlineData(50, "task_failed=0.2 agent_partitioned=0.1", " 2 ratios")]
     public void Ratios_leave_room_for_the_address_and_the_clock(
         int width, string ratios, string badges)
@@ -151,6 +151,6 @@ public sealed class ActiveChangeTests
         console.Run.Act("ratio set task_failed=0.3 for 1m", 20);
 
         Assert.DoesNotContain("failing 30%", console.Wait(0).Press("F a").Screen);
-        Assert.Contains("failing 30% of jobs 0:40", console.Press("u").Screen);
+        Assert.Contains("failing 30% of jobs, 0:40 left", console.Press("u").Screen);
     }
 }

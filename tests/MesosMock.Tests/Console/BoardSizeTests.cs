@@ -92,7 +92,7 @@ public sealed class BoardSizeTests
     [Theory]
     [InlineData(80, 24, 1, @"│S17\? \?\?\?│S25 ◇●●●│")]
     [InlineData(120, 35, 4, @"│S17\?  \?\?\? ░+│S19 ◇ ●●● +│")]
-    [InlineData(120, 35, 1, @"│S17 \? 0:5\d \?\?\? ░+│S\d+ ■··· ◇ ●●● +│")]
+    [InlineData(120, 35, 1, @"│S17 \? +\?\?\? ░+│S\d+ ■··· ◇ ●●● +│")]
     public void A_tile_sets_its_tasks_apart_from_its_trouble_and_from_the_next_agent(
         int width, int height, int racks, string line)
     {
@@ -131,7 +131,7 @@ public sealed class BoardSizeTests
 
         var console = new BoardConsole(cluster).Wait(5);
 
-        Assert.Contains("3 in a cell", console.Screen);
+        Assert.Contains("3 agents per symbol", console.Screen);
         Assert.Equal(9, console.Screen.AsSpan().Count('▇'));
     }
 
@@ -142,9 +142,9 @@ public sealed class BoardSizeTests
     {
         var console = new BoardConsole(new(240, racks), 80, 24).Press("Home Down");
 
-        Assert.Contains($"chaos · {name}", console.Press("x").Screen);
+        Assert.Contains($"actions on {name}", console.Press("x").Screen);
         Assert.Contains($"on {name}", console.Press("Esc c").Screen);
-        Assert.Matches($@"#\d+ partition {Regex.Escape(name)}", console.Press("Enter").Screen);
+        Assert.Matches($@"│ partition {Regex.Escape(name)}", console.Press("Enter").Screen);
     }
 
     [Fact]
@@ -152,7 +152,8 @@ public sealed class BoardSizeTests
     {
         var console = new BoardConsole(new(240, racks: 6)).Press("Home Down Down Enter");
         Assert.Matches(
-            @"(?s)Board ─ rack r2 \(40 agents\).*▸S40 .*◇.*●●.*Esc back", console.Screen);
+            @"(?s)Board ─ rack r2 \(40 agents\) · press Esc to go back.*▸S40 .*◇.*●●",
+            console.Screen);
 
         console.Act("tasks force task(web-200.1) FAILED");
         Assert.Contains("trouble on 1 other agent", console.Screen);
@@ -170,7 +171,7 @@ public sealed class BoardSizeTests
         var console = new BoardConsole(new(12)).Act("agents kill agent(S7)");
         Assert.DoesNotContain("by state", console.Screen);
 
-        Assert.Matches("(?s)by state.* dead +S7 .* well +.?S0", console.Press("s").Screen);
+        Assert.Matches("(?s)by state.* killed +S7 .* well +.?S0", console.Press("s").Screen);
         Assert.DoesNotContain("by state", console.Press("s").Screen);
     }
 
@@ -233,7 +234,7 @@ public sealed class BoardSizeTests
             Keys = new Dictionary<string, string> { ["n"] = "key force" },
         };
 
-        Assert.Contains("force state", console.Press("n").Screen);
+        Assert.Contains("fail or drop task", console.Press("n").Screen);
     }
 
     [Fact]

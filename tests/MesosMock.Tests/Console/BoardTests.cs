@@ -6,9 +6,9 @@ namespace MesosMock.Tests.Console;
 public sealed class BoardTests
 {
     [SampledTheory(2)]
-    [InlineData("f fail task", "f f", "tasks force task(work-0.1) FAILED")]
-    [InlineData("f fail task", "f d", "tasks force task(work-0.1) DROPPED")]
-    [InlineData("c cut off agent", "c", "agents partition agent(S0)")]
+    [InlineData("f fail/drop task", "f f", "tasks force task(work-0.1) FAILED")]
+    [InlineData("f fail/drop task", "f d", "tasks force task(work-0.1) DROPPED")]
+    [InlineData("c partition", "c", "agents partition agent(S0)")]
     [InlineData("K kill agent", "K y", "agents kill agent(S0)")]
     [InlineData("R ratio", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s --every 10s")]
     public void A_key_press_on_the_console_board_injects_a_failure_and_shows_the_recovery(
@@ -26,7 +26,7 @@ public sealed class BoardTests
             // After a partition the story shows the sign for an open verdict, since the agent is
             // not back yet.
             var verdict = keys == "c"
-                ? "◐ open: recovered in 7.3 s; S0 returns in 0:45, u brings it back now"
+                ? "◐ pending: recovered in 7.3 s; S0 returns in 0:45, or now if you press u"
                 : "✓ pass: recovered, 3 of 3 running";
             Assert.Contains(verdict, console.Screen);
             Assert.Matches(@"recovered after \d\.\d s, 3 of 3", console.Press("W Enter").Screen);
@@ -38,7 +38,8 @@ public sealed class BoardTests
     {
         var holding = new PlayedConsole(bug: Bug.HoldsOffers).Press("r");
         var declining = new PlayedConsole().Press("r");
-        Assert.Contains("no offer is outstanding; A rescinds the next one", declining.Screen);
+        Assert.Contains(
+            "no offer is outstanding; press A to rescind the next one", declining.Screen);
 
         declining.Press("A");
         declining.Run.Act("frameworks disconnect all", 10);
@@ -49,11 +50,11 @@ public sealed class BoardTests
     }
 
     [SampledTheory(2)]
-    [InlineData("Up x", "chaos · agent S0")]
-    [InlineData("Up Up x", "chaos · framework")]
-    [InlineData("Right x", "chaos · task work-1.2")]
+    [InlineData("Up x", "actions on agent S0")]
+    [InlineData("Up Up x", "actions on framework")]
+    [InlineData("Right x", "actions on task work-1.2")]
     [InlineData("Right Right Left Enter", "Id:            work-1.2")]
-    [InlineData("End Up x", "chaos · task work-2.3")]
+    [InlineData("End Up x", "actions on task work-2.3")]
     public void The_cursor_of_the_console_board_can_select_frameworks_agents_and_tasks(
         string keys, string title) =>
         Assert.Contains(title, new PlayedConsole().Press(keys).Screen);
@@ -64,7 +65,7 @@ public sealed class BoardTests
         var console = new PlayedConsole(120, 35);
         console.Run.Act("agents add", 0);
         console.Run.Act("agents kill agent(S3)", 0);
-        Assert.Contains("no task runs on S3; A hits", console.Wait(0).Screen);
+        Assert.Contains("no task runs on S3; press A to hit", console.Wait(0).Screen);
 
         Assert.Empty(console.Press("A").Lines);
         Assert.StartsWith("agents kill", Assert.Single(console.Press("y").Lines));
@@ -96,9 +97,9 @@ public sealed class BoardTests
     {
         var console = new PlayedConsole().Press("c Right K y").Wait(8);
 
-        Assert.Matches(@"╎ +\? CUT OFF 0:52 +╎║ +✖ DEAD +║", console.Screen);
-        Assert.Matches(@"✖ dead · unreachable", console.Press("3").Screen);
-        Assert.Matches(@"✖ S1 dead +\? S0 cut off 0:52", console.Screen.Split('\n')[0]);
+        Assert.Matches(@"(?s)╎ +\? PARTITIONED +╎║ +✖ KILLED +║.*╎ back in 0:52", console.Screen);
+        Assert.Matches(@"S0 .* \? partitioned .*\n.*S1 .* ✖ killed ", console.Press("3").Screen);
+        Assert.Matches(@"✖ S1 killed +\? S0 partitioned, 0:52 left", console.Screen.Split('\n')[0]);
     }
 
     [Theory]
@@ -119,7 +120,7 @@ public sealed class BoardTests
 
     [Theory]
     [InlineData(500, "by rack")]
-    [InlineData(10_000, "by rack · 21 in a cell")]
+    [InlineData(10_000, "by rack · 21 agents per symbol")]
     public void Many_agents_are_shown_as_cells_in_groups_that_keep_their_order(
         int count, string note)
     {
@@ -134,10 +135,10 @@ public sealed class BoardTests
 
         Assert.Contains(note, screen);
         Assert.Matches(@"(?s)║ r1[^?]*║ r2 .*\?", screen);
-        Assert.Contains("100 agents cut off 1:00", screen);
+        Assert.Contains("100 agents partitioned, 1:00 left", screen);
         Assert.Contains("by state", console.Press("s").Screen());
-        Assert.Contains("chaos · cut off (100 agents)", console.Press("Home", "x").Screen());
-        Assert.Contains("cut off, 0 tasks", console.Press("Esc", "d").Screen());
+        Assert.Contains("actions on partitioned (100 agents)", console.Press("Home", "x").Screen());
+        Assert.Contains("partitioned, 0 tasks", console.Press("Esc", "d").Screen());
     }
 
     [Fact]

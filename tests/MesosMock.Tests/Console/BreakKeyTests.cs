@@ -23,7 +23,7 @@ public sealed class BreakKeyTests : IDisposable
 
         var screen = _console.Screen();
         Assert.Contains("stopped at KILL web-1 of demo", screen);
-        Assert.Contains("; delivers · , goes on · x edits or drops", screen);
+        Assert.Contains("; deliver · , go on · x edit or lose", screen);
     }
 
     [Fact]
@@ -31,7 +31,7 @@ public sealed class BreakKeyTests : IDisposable
     {
         StopAtKill();
 
-        Assert.Contains("b opens KILL", _console.Press("Esc").Screen());
+        Assert.Contains("press b to open KILL", _console.Press("Esc").Screen());
         Assert.Null(Context.Dialog);
         Assert.Contains("stopped at KILL", _console.Press("b").Screen());
     }

@@ -38,7 +38,7 @@ public sealed class ByHandConsoleTests : IDisposable
         Assert.NotEmpty(_cluster.Cluster.View.Stories);
         Assert.Contains($"Point your framework at {Url}", screen);
         Assert.Contains($"{Url}/api/v1/scheduler", screen);
-        Assert.Equal(line is not "", screen.Contains('#', StringComparison.Ordinal));
+        Assert.Equal(line is not "", screen.Contains("pending", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -50,7 +50,7 @@ public sealed class ByHandConsoleTests : IDisposable
         framework.Close();
         Assert.DoesNotContain("Ctrl-R", Show(after: 1));
 
-        Assert.Contains($"Start it again at {Url}  Ctrl-R gives a fresh cluster", Show(after: 4));
+        Assert.Contains($"Start it again at {Url}. Press Ctrl-R to start over", Show(after: 4));
     }
 
     [Fact]
@@ -117,10 +117,10 @@ public sealed class ByHandConsoleTests : IDisposable
         var console = new PlayedConsole(bug: (Bug)bug);
         console.Run.Act("tasks force task({task}) FAILED", 140);
 
-        Assert.Contains(". plays this again  Ctrl-R starts over", console.Wait(0).Screen);
-        Assert.Contains(". plays this again", console.Press("4").Screen);
-        Assert.DoesNotContain("shows its output", console.Screen);
-        Assert.Equal(["scheduler replay", "cluster reset"], console.Press(". Ctrl-R").Lines);
+        Assert.Contains(". to replay the failure, or Ctrl-R to start over", console.Wait(0).Screen);
+        Assert.Contains(". to replay the failure", console.Press("4").Screen);
+        Assert.DoesNotContain("its output", console.Screen);
+        Assert.Equal(["scheduler replay", "cluster reset"], console.Press(". Ctrl-R y").Lines);
     }
 
     [Fact]
@@ -135,8 +135,8 @@ public sealed class ByHandConsoleTests : IDisposable
         var screen = console.Wait(140).Screen;
 
         Assert.Contains("fail: ", screen);
-        Assert.Contains("E keep as a test", screen);
-        Assert.DoesNotContain("plays this again", screen);
+        Assert.Contains("E export as a test", console.Press("W").Screen);
+        Assert.DoesNotContain("to replay", screen);
     }
 
     [Fact]
@@ -147,7 +147,7 @@ public sealed class ByHandConsoleTests : IDisposable
 
         _console.Press(".");
 
-        Assert.Contains("there is no failure to play again", Show(after: 0));
+        Assert.Contains("there is no failure to replay", Show(after: 0));
     }
 
     [Fact]
@@ -156,7 +156,7 @@ public sealed class ByHandConsoleTests : IDisposable
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
         console.Run.Act("expect set timeout=never", 0);
         console.Run.Act("tasks force task({task}) FAILED", 200);
-        Assert.Contains("V sets a time limit, for a verdict", console.Wait(0).Screen);
+        Assert.Contains("V to set a time limit", console.Wait(0).Screen);
 
         console.Press("V Ctrl-U 5 s Enter").Wait(20);
 

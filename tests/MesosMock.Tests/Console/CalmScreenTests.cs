@@ -18,11 +18,11 @@ public sealed class CalmScreenTests
         var story = run.Wait(60);
         var late = run.Cluster.ViewForConsole();
 
-        Assert.EndsWith("0 lost, 0 twice, 1 waiting", JobsText.Of(early.Health[0].Jobs!));
+        Assert.EndsWith("finished, 1 to retry", JobsText.Of(early.Health[0].Jobs!));
         Assert.Matches(@"work-\d+ waiting for 5 s", HealthText.Of(early.Health[0], early));
         Assert.Equal(1, early.Health[0].Jobs!.Lost);
         Assert.Equal(Verdict.Weak, story.Verdict);
-        Assert.EndsWith("1 lost, 0 twice", JobsText.Of(late.Health[0].Jobs!));
+        Assert.EndsWith("1 lost", JobsText.Of(late.Health[0].Jobs!));
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class CheckListTests
 
     [Fact]
     public void The_first_console_screen_has_one_hint_and_proposes_no_check() =>
-        Assert.Matches(@"│ Break something: [^│]*│\n(│ +│\n)+╰", Open().Screen);
+        Assert.Matches(@"│ Select a task [^│]*│\n(│ +│\n)+╰", Open().Screen);
 
     [Fact]
     public void The_console_lists_what_each_grading_check_does_or_why_it_does_not_apply()
@@ -51,7 +51,7 @@ public sealed class CheckListTests
         console.Run.Act("agents add 1", 20);
 
         Assert.Matches(
-            @"(?s)✓ 6\. do.*✖ 7\. expect steady: web is missing.*✓ 8\. do.*plays the test again",
+            @"(?s)✓ 6\. do.*✖ 7\. expect steady: web is missing.*✓ 8\. do.*to replay the test",
             console.Wait(0).Screen);
         Assert.Equal(["scheduler replay"], console.Press(".").Lines);
         Assert.Matches(@"(?s)✓ 1\. do.*✓ 12\. do", console.Press("W").Screen);
@@ -93,7 +93,7 @@ public sealed class CheckListTests
     {
         var console = Finish(Open().Press("X Enter"), CheckState.Pass);
 
-        const string Next = @"\W+X Enter plays the next check, stream-closed";
+        const string Next = @"\W+Press X Enter to play the next check, stream-closed";
         const string Pass = "(?s)FAILED.*✓ check task-failed, pass: ";
         Assert.Matches($@"{Pass}.* survived it{Next}", console.Screen);
         Assert.Contains("✓ task-failed: pass", console.Screen.Split('\n')[0]);
@@ -126,7 +126,8 @@ public sealed class CheckListTests
         var console = Open().Press("X Enter X Down Enter");
 
         Assert.Equal(["task-failed"], _runner.Played);
-        Assert.Contains("check task-failed still plays; X Enter cancels it", console.Screen);
+        Assert.Contains(
+            "check task-failed still plays; press X Enter to cancel it", console.Screen);
     }
 
     [Fact]
@@ -135,7 +136,7 @@ public sealed class CheckListTests
         var screen = Open().Press("X Enter X Enter").Screen;
 
         Assert.Contains("check task-failed, cancelled", screen);
-        Assert.Contains("plays the next check, task-failed", screen);
+        Assert.Contains("to play the next check, task-failed", screen);
     }
 
     [Theory]
@@ -196,7 +197,7 @@ public sealed class CheckListTests
         console.Cluster.Subscribe("second");
         console.Refresh();
 
-        Assert.Contains("checks for second", console.Press("X", "Tab").Screen());
+        Assert.Contains("built-in checks of second", console.Press("X", "Tab").Screen());
         console.Press("Enter");
 
         Assert.Equal("second", _runner.Run?.Framework);
@@ -215,7 +216,7 @@ public sealed class CheckListTests
 
         Assert.DoesNotMatch("recovered after|no harm", console.Screen);
         var page = ReadStories(console);
-        Assert.Contains("FAILED", Assert.Single(page, line => line.StartsWith('#')));
+        Assert.Contains("fail task", Assert.Single(page, IsHeading));
         Assert.Contains(page, line => line.Contains(console.Run.Stories[0].Title));
         var end = Assert.Single(page, line => line.AsSpan().ContainsAny("✓✖◐"));
         Assert.Contains("check task-failed", end);
@@ -229,7 +230,7 @@ public sealed class CheckListTests
 
         Finish(console, CheckState.Unclear);
 
-        Assert.Equal(2, ReadStories(console).Count(line => line.StartsWith('#')));
+        Assert.Equal(2, ReadStories(console).Count(IsHeading));
     }
 
     [Fact]
@@ -242,7 +243,7 @@ public sealed class CheckListTests
         var panels = new StoryPanel(console.Wait(0).Terminal.App, (text, _) => [text]);
         var lines = panels.Write(new(200, 40)).Select(line => line.Text).ToArray();
 
-        Assert.Equal(2, lines.Count(line => line.StartsWith('#')));
+        Assert.Equal(2, lines.Count(line => IsHeading(line) || line.StartsWith("earlier")));
         Assert.Single(lines, line => line.Contains("check task-failed, pass"));
     }
 
@@ -274,6 +275,8 @@ public sealed class CheckListTests
         Assert.Contains("check task-failed, learning", screen);
         Assert.Contains("the console is read-only", screen);
     }
+
+    private static bool IsHeading(string line) => line.EndsWith(" ago");
 
     private static string[] ReadStories(PlayedConsole console)
     {

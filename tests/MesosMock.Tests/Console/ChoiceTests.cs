@@ -96,7 +96,7 @@ public sealed class ChoiceTests
 
         console.Click(footer.IndexOf("more", StringComparison.Ordinal), 29);
 
-        Assert.Contains("chaos · agent", console.Screen());
+        Assert.Contains("actions on agent", console.Screen());
     }
 
     [Fact]
@@ -114,7 +114,7 @@ public sealed class ChoiceTests
         using var console = new HeadlessConsole();
         console.App.Update(new DrivenConsole().Cluster.Cluster.View);
 
-        Assert.Contains("marks 2", console.Press("3", "g", " ", "G", "v").Screen());
+        Assert.Contains("2 marked", console.Press("3", "g", " ", "G", "v").Screen());
     }
 
     [SampledTheory(2)]

@@ -19,7 +19,7 @@ public sealed class ClickTests
     [Fact]
     public void Clicking_the_undo_hint_above_the_key_bar_undoes_the_action() => Assert.Equal(
         new Intent.Act("undo 10 --if-last"),
-        Assert.Single(ClickOn(WithNote(100), "u heals").Wishes()));
+        Assert.Single(ClickOn(WithNote(100), "press u to undo").Wishes()));
 
     [Fact]
     public void A_click_on_a_dialog_does_not_reach_the_notice_under_it()

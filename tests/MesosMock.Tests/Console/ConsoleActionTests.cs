@@ -135,7 +135,7 @@ public sealed class ConsoleActionTests
 
         Assert.Equal(TaskState.Failed, other.Updates.Last().State);
         Assert.DoesNotContain(console.Framework.Updates, one => one.State == TaskState.Failed);
-        Assert.DoesNotContain("2 tasks", console.Screen());
+        Assert.DoesNotMatch("(on|✓) 2 tasks", console.Screen());
     }
 
     [Fact]
@@ -158,15 +158,15 @@ public sealed class ConsoleActionTests
     {
         var screen = new DrivenConsole(80, 24).Press("3", "x").Screen();
 
-        Assert.Contains("k  kill agent !", screen);
-        Assert.Contains("! asks first · else acts at once", screen);
+        Assert.Matches("k  kill agent +asks first", screen);
+        Assert.Contains("Press a key to act", screen);
         Assert.Contains("Esc close", screen);
     }
 
     [Theory]
     [InlineData("agents gone", "cannot be undone")]
-    [InlineData("agents kill", "A killed agent stays down until u restarts it.")]
-    [InlineData("agents maintenance", "u ends the window; lost tasks stay lost.")]
+    [InlineData("agents kill", "A killed agent stays down until you press u to undo this.")]
+    [InlineData("agents maintenance", "Press u to end the window; lost tasks stay lost.")]
     public void A_typed_irreversible_action_also_asks_for_confirmation(string name, string expected)
     {
         using var console = new DrivenConsole().Press(":").Type($"{name} agent:S0").Press("Enter");

@@ -42,7 +42,7 @@ public sealed class ConsoleAppTests
     {
         var console = WithCluster(out _).Press("3", "/").Type("agent-1").Press("Enter");
 
-        Assert.Contains("1 of 2 · /agent-1", console.Screen());
+        Assert.Contains("1 of 2 agents · /agent-1", console.Screen());
         Assert.DoesNotContain("1 of 2", console.Press("Escape").Screen());
     }
 
@@ -71,7 +71,7 @@ public sealed class ConsoleAppTests
 
         Assert.Empty(console.Press("3", "x", "p").Wishes());
         Assert.Contains("read-only", console.Screen());
-        Assert.Contains(" RO", console.Screen());
+        Assert.EndsWith("read-only", console.Screen().Split('\n')[0]);
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class ConsoleAppTests
 
         console.App.Complete(line, cluster.Apply(new Command.Act(line)));
 
-        Assert.Contains("u heals", console.Screen());
+        Assert.Contains("press u to undo", console.Screen());
     }
 
     [Fact]
@@ -92,7 +92,7 @@ public sealed class ConsoleAppTests
 
         console.App.Complete("agents add", cluster.Apply(new Command.Act("agents add")));
 
-        Assert.Contains("u undoes", console.Screen());
+        Assert.Contains("press u to undo", console.Screen());
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class ConsoleAppTests
         console.App.Complete("", cluster.Apply(new Command.Act($"agents kill agent({id})")));
         console.Time.Advance(ConsoleContext.ToastTime);
 
-        Assert.Contains("> agents kill agent:S0  ", console.Screen());
+        Assert.Contains("✓ agent S0 killed", console.Screen());
         Assert.True(cluster.Apply(new Command.Act("agents heal agent:S0")).IsSuccess);
     }
 
@@ -133,15 +133,15 @@ public sealed class ConsoleAppTests
     public void The_notice_of_a_refused_action_disappears_on_a_key_press_or_a_timeout()
     {
         var console = WithCluster(out _);
-        console.App.Context.Show(new("ratio reset", "all is as it was", "u undoes", false));
-        console.App.Context.Refuse("agents patrition all", "there is no such action");
-        Assert.Contains("> agents patrition all", console.Screen());
+        console.App.Context.Show(new("all is as it was", "press u to undo", false));
+        console.App.Context.Refuse("there is no such action");
+        Assert.Contains("no such action", console.Screen());
 
-        Assert.Contains("> ratio reset", console.Press("Down").Screen());
+        Assert.Contains("all is as it was", console.Press("Down").Screen());
 
-        console.App.Context.Refuse("agents patrition all", "there is no such action");
+        console.App.Context.Refuse("there is no such action");
         console.Time.Advance(ConsoleContext.ToastTime);
-        Assert.Contains("> ratio reset", console.Screen());
+        Assert.Contains("all is as it was", console.Screen());
     }
 
     [Fact]
@@ -205,8 +205,9 @@ public sealed class ConsoleAppTests
             console.Press(">");
         }
 
-        Assert.Equal(new Intent.Act("ratio set task_failed=0.02"), console.Wishes()[^1]);
-        Assert.Contains(" 98.00", console.Screen());
+        Assert.Equal(
+            new Intent.Act("ratio set task_failed=0.02 --every 10s"), console.Wishes()[^1]);
+        Assert.Contains(" 2% ", console.Screen());
     }
 
     [Fact]
@@ -274,7 +275,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole(60, 15).Press("3", "x", "+", "Home");
         Assert.DoesNotContain("black hole", console.Screen());
 
-        console.Press([.. Enumerable.Repeat("Down", 16)]);
+        console.Press([.. Enumerable.Repeat("Down", 17)]);
 
         Assert.Contains("black hole", console.Screen());
     }
@@ -306,7 +307,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole().Press("4", "Enter", "?");
         Assert.Contains("help · 4 Tasks", console.Screen());
 
-        Assert.Contains("● up  ◐ changing  ✖ failed", console.Type("signs").Screen());
+        Assert.Contains("● running  ◐ starting  ◌ ended", console.Type("starting").Screen());
     }
 
     [SampledTheory(2)]

@@ -79,14 +79,14 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    public void A_small_terminal_shows_one_console_pane_and_the_tabs_of_all_panes()
+    public void A_small_terminal_shows_one_console_pane_and_tabs_in_whole_words()
     {
         var screen = With(80, 24).Press("4").Screen();
 
         Assert.Contains("╔╡4 Tasks", screen);
         Assert.DoesNotContain("╭┤1 Board", screen);
         Assert.Contains(
-            "1Board 2Frameworks 3Agents [4Tasks] 5Offers 6Ratios 7Traffic 8Timeline 9Lint\n",
+            "1 Board 2 Frameworks 3 Agents [4 Tasks] 5 Offers 6 Ratios 7 Traffic 8 Timeline\n",
             screen);
     }
 
@@ -97,12 +97,12 @@ public sealed class DashboardTests
         Assert.StartsWith($"terminal {width}x{height}, need 40x10", With(width, height).Screen());
 
     [Fact]
-    public void At_the_smallest_size_every_tab_is_distinct_and_clickable()
+    public void At_the_smallest_size_the_folded_tab_leads_to_the_later_panes()
     {
         var console = With(40, 10).Press("4");
-        Assert.Contains("1Bo 2Fr 3Ag [4Ta] 5Of 6Ra 7Tr 8Ti 9Li\n", console.Screen());
+        Assert.Contains("1 Board  [4 Tasks]  +6 panes\n", console.Screen());
 
-        Assert.Equal("Traffic", console.Click(26, 1).App.Pane.Title);
+        Assert.Equal("Offers", console.Click(24, 1).App.Pane.Title);
     }
 
     [Fact]

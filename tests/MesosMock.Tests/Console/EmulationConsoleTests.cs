@@ -19,8 +19,7 @@ public sealed class EmulationConsoleTests
             .. KeysOf<ResourceEmulationOptions>("resources"),
         ];
 
-        var rows = RatioRow.All.Where(row => row != RatioRow.Rest)
-            .Select(row => EmulationSettings.Find(row.Key)?.FullKey);
+        var rows = RatioRow.All.Select(row => EmulationSettings.Find(row.Key)?.FullKey);
 
         Assert.Equal(schema.Order(), rows.Order());
 

@@ -9,7 +9,6 @@ public sealed class ExpectationFormTests
     public void The_form_marks_what_is_guessed_and_fits_a_small_screen()
     {
         var console = new PlayedConsole();
-        Assert.Contains("3/3 services  time limit 2 min", console.Screen);
 
         console.Press("V");
 
@@ -24,8 +23,8 @@ public sealed class ExpectationFormTests
         var guessed = console.Press("V").Screen;
         var stated = console.Press("Tab q u e u e Enter V").Screen;
 
-        Assert.Matches(@"kind +jobs \(guessed\)", guessed);
-        Assert.Matches("kind +queue +║", stated);
+        Assert.Matches(@"kind of framework +jobs \(guessed\)", guessed);
+        Assert.Matches("kind of framework +queue +║", stated);
     }
 
     [Fact]
@@ -58,13 +57,13 @@ public sealed class ExpectationFormTests
 
         Assert.Empty(console.Lines);
         Assert.Contains("kind: \"x\" is unknown", console.Screen);
-        Assert.Contains("3/3 services  time limit 2 min", console.Press("Escape").Screen);
+        Assert.Contains("✓ flawed  3/3 services  ", console.Press("Escape").Screen);
     }
 
     [Fact]
     public void The_key_is_offered_after_ten_seconds_of_a_problem_and_opens_at_the_time_limit()
     {
-        const string Hint = "V shortens the time limit";
+        const string Hint = "V to shorten the time limit";
         var console = new PlayedConsole(bug: Bug.IgnoresFailed).Press("f f");
 
         var early = console.Wait(5).Screen;
@@ -81,7 +80,7 @@ public sealed class ExpectationFormTests
     [Fact]
     public void The_key_is_offered_if_a_ratio_can_hit_nothing()
     {
-        const string Hint = "V lets the tasks finish";
+        const string Hint = "V to let the tasks finish";
         var console = new PlayedConsole(width: 120);
 
         console.Run.Act("ratio set task_failed=0.5", 2);

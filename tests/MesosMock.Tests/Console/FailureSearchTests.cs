@@ -93,7 +93,7 @@ public sealed class FailureSearchTests
     {
         using var console = DrivenConsole.ReadyFor(readyFor).Press("m", "F");
 
-        Assert.Contains("time without leader", console.Screen());
+        Assert.Contains("time without a master", console.Screen());
         Assert.Equal(asks, console.Screen().Contains("next leader"));
     }
 
@@ -116,7 +116,7 @@ public sealed class FailureSearchTests
         }
 
         Assert.Matches(
-            "(?s)share of tasks that end as FAILED.*share in percent.*duration.*hit services every",
+            "(?s)tasks that get TASK_FAILED.*in percent.*how long.*repeat on services every",
             console.Press("R").Screen());
     }
 

@@ -44,7 +44,7 @@ public sealed class FaultMarkTests
 
         Assert.Contains("◐ connected · no offers", console.Press("2", "x", "o").Screen());
         Assert.Contains("back in 01:00", console.Press("3", "x", "p").Screen());
-        Assert.Matches(@"a  \? S0 cut off .*1:00", console.Press("F").Screen());
+        Assert.Matches(@"a  \? S0 partitioned .*1:00", console.Press("F").Screen());
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class FaultMarkTests
         console.Refresh();
         var screen = console.Press("F").Screen();
 
-        Assert.Contains("the first 26 of 40", screen);
+        Assert.Contains("These are 26 of 40", screen);
         Assert.Contains("z  fault update.duplicate", screen);
     }
 
@@ -88,7 +88,7 @@ public sealed class FaultMarkTests
         console.Cluster.Act("offers withhold agent:S1");
         console.Refresh();
 
-        Assert.Contains("◐ registered · with", console.Press("3").Screen());
+        Assert.Contains("◌ withheld", console.Press("3").Screen());
     }
 
     [Theory]
@@ -122,7 +122,7 @@ public sealed class FaultMarkTests
 
         console.Refresh();
 
-        Assert.Contains("S0 no offer: suppressed", console.Press("5").Screen());
+        Assert.Contains("S0: no offer: suppressed", console.Press("5").Screen());
     }
 
     [SampledTheory(2)]

@@ -15,7 +15,7 @@ public sealed class HealKeyTests
 
         _console.Press("!");
         Assert.Equal(["heal"], _console.Lines);
-        Assert.Contains("! ends the rest: S2 deactivated, losing 5% of jobs", _console.Screen);
+        Assert.Contains("! again to end: S2 deactivated, losing 5% of jobs", _console.Screen);
 
         _console.Press("!");
         Assert.Empty(Changes);
@@ -35,7 +35,7 @@ public sealed class HealKeyTests
         console.Obey(cluster.Apply, cluster.Cluster);
 
         console.Press("!").Obey(cluster.Apply, cluster.Cluster);
-        Assert.Contains("! ends the rest: failing 20% of jobs", console.Screen());
+        Assert.Contains("! again to end: failing 20% of jobs", console.Screen());
         console.Press("!").Obey(cluster.Apply, cluster.Cluster);
 
         Assert.Empty(cluster.Cluster.View.ActiveChanges);
@@ -51,7 +51,7 @@ public sealed class HealKeyTests
         _console.Wait(0);
 
         Assert.Empty(Changes);
-        Assert.DoesNotContain("the rest", _console.Screen);
+        Assert.DoesNotContain("again to end", _console.Screen);
     }
 
     [Fact]
@@ -79,11 +79,11 @@ public sealed class HealKeyTests
     public void The_hint_goes_when_somebody_else_has_ended_the_rest()
     {
         Act("ratio set task_lost=0.05");
-        Assert.Contains("the rest", _console.Press("!").Screen);
+        Assert.Contains("again to end", _console.Press("!").Screen);
 
         Act("ratio reset");
 
-        Assert.DoesNotContain("the rest", _console.Screen);
+        Assert.DoesNotContain("again to end", _console.Screen);
     }
 
     private void Act(params string[] lines)

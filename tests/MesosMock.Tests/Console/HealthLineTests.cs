@@ -12,8 +12,15 @@ public sealed class HealthLineTests
     private const string Cut = "agents partition agent({agent}) --detect 1s --return-after 20s";
 
     [Fact]
-    public void A_steady_framework_shows_its_services_and_the_time_limit() =>
-        Assert.Contains("✓ flawed  3/3 services  time limit 2 min", new PlayedConsole().Screen);
+    public void A_steady_framework_shows_a_time_limit_only_if_the_user_has_set_it()
+    {
+        var console = new PlayedConsole();
+        Assert.Matches("✓ flawed  3/3 services +history", console.Screen);
+
+        console.Run.Act("expect set timeout=20s", 0);
+
+        Assert.Contains("3/3 services  20 s to recover from a failure", console.Wait(0).Screen);
+    }
 
     [Fact]
     public void A_correct_framework_turns_amber_and_then_says_how_fast_it_has_recovered()
@@ -167,7 +174,7 @@ public sealed class HealthLineTests
 
         console.Cluster.Framework.Kill("web-0.0");
 
-        Assert.Contains("✓ shop  5/5 services  time limit", console.Wait(10).Screen);
+        Assert.Matches("✓ shop  5/5 services +history", console.Wait(10).Screen);
     }
 
     [Fact]
@@ -187,16 +194,6 @@ public sealed class HealthLineTests
         var screen = console.Wait(1).Screen;
 
         Assert.Matches(@"[◐✖] three .*\n.*\+2 frameworks  ✓ 2", screen);
-    }
-
-    [Fact]
-    public void The_key_bar_offers_the_expectation_on_a_frameworks_line()
-    {
-        var console = new PlayedConsole().Press("Home");
-
-        Assert.Contains("V expectation", console.Screen);
-        Assert.Contains("time limit", Assert.IsType<Form>(
-            console.Press("V").Terminal.App.Context.Dialog).Fields.Select(field => field.Name));
     }
 
     private static string Act(PlayedConsole console, double seconds)

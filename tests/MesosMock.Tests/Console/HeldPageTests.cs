@@ -33,7 +33,7 @@ public sealed class HeldPageTests : IDisposable
     public void The_held_messages_dialog_shows_the_messages_one_by_one_and_then_closes()
     {
         _console.App.Context.Sources.Traffic = new FakeTraffic();
-        Assert.Contains("2 held (b)", _console.Press("7").Screen());
+        Assert.Contains("2 held; press b to open", _console.Press("7").Screen());
 
         Assert.Matches(@"held: UPDATE web-1 \w+ to demo · 1 more", _console.Press("b").Screen());
         Assert.Contains("held: KILL web-1 of demo", _console.Press(";").Screen());
@@ -67,7 +67,7 @@ public sealed class HeldPageTests : IDisposable
         _console.Press("Down", "Home").Type("\"").Press("Ctrl-S");
         Assert.Equal(400, _console.Answers[^1].Reply.Status);
         Assert.Matches("line 2, column [0-9]+: ", _console.Screen());
-        Assert.Contains("Ctrl-S sends · Esc cancels · line 2, column 2", _console.Screen());
+        Assert.Contains("Esc to cancel · line 2, column 2", _console.Screen());
 
         _console.Press("Backspace", "End", "Enter", "Ctrl-S");
         Assert.Equal(200, _console.Answers[^1].Reply.Status);

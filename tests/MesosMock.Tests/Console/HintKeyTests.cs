@@ -6,20 +6,19 @@ namespace MesosMock.Tests.Console;
 public sealed class HintKeyTests
 {
     [Theory]
-    [InlineData("stories", "1", "F5 all")]
-    [InlineData("back", "3 / z z z Enter", "F5 clears it")]
-    [InlineData("all", "4 / F A I L Enter", "F5 shows ended ones")]
-    [InlineData("command", "?", "F5 finds failures")]
-    [InlineData("command", "? z z z", "then F5 searches all failures")]
+    [InlineData("stories", "Right K y", "F5 for all verdicts")]
+    [InlineData("back", "3 / z z z Enter", "press F5 to clear it")]
+    [InlineData("all", "4 / F A I L Enter", "F5 to see ended tasks")]
+    [InlineData("command", "? z z z", "and F5 to search all failures")]
     [InlineData("next-match", "W / f a i l Enter", "F5 N")]
     [InlineData("previous-match", "W / f a i l Enter", "n F5")]
     [InlineData("pane-4", "4", "[F5")]
     [InlineData("pane-4", "4", "F5 Tasks ─")]
     [InlineData("pane-4", "4 ?", "help · F5 Tasks")]
     [InlineData("pane-4", "9 f", "select one in 1 Board or F5 Tasks")]
-    [InlineData("pane-2", "9 c", "1 Board, F5 Frameworks or 3 Agents")]
+    [InlineData("pane-3", "9 c", "1 Board or F5 Agents")]
     [InlineData("chaos", ": p a r t i t i o n", "F5 p")]
-    [InlineData("command", "D", "F5 demo starts")]
+    [InlineData("command", "D", "F5 demo to add")]
     [InlineData("command", ": r e a d o n l y Enter K", "F5 readonly off")]
     public void A_hint_names_the_configured_key(string name, string keys, string hint)
     {
@@ -31,8 +30,8 @@ public sealed class HintKeyTests
     }
 
     [Theory]
-    [InlineData("all", "4", "F5 shows ended ones")]
-    [InlineData("all", "8", "F5 shows every entry")]
+    [InlineData("all", "4", "F5 to see ended tasks")]
+    [InlineData("all", "8", "F5 to see the whole journal")]
     public void An_empty_list_names_the_configured_key(string name, string pane, string hint)
     {
         var console = new HeadlessConsole();
@@ -45,7 +44,7 @@ public sealed class HintKeyTests
     [InlineData("4", "9 f", "select one in 1 Board or Tasks")]
     [InlineData("4", "?", "1 … +go to a pane")]
     [InlineData("Up", "?", "k Down +select")]
-    [InlineData("Up", "1", "select with k and Down")]
+    [InlineData("Up", "1", "task with k and Down")]
     public void No_hint_names_a_disabled_key(string disabled, string keys, string hint)
     {
         var console = new PlayedConsole();

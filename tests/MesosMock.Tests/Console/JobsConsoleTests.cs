@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>The board counts the jobs, and leads to the lost and the repeated ones.</summary>
 public sealed class JobsConsoleTests
 {
-    private const string OneLost = @"jobs: \d+ finished, 0 retried, 1 lost, 0 twice";
+    private const string OneLost = @"jobs: \d+ finished, 1 lost";
 
     private static readonly FrameworkTraits Dropping = new(Bug.DropsFailedWork, Purpose.Queue);
 
@@ -23,7 +23,7 @@ public sealed class JobsConsoleTests
         var page = console.Press("Enter").Screen;
 
         Assert.Matches($"▸{OneLost}", board);
-        Assert.Contains("Enter list jobs", board);
+        Assert.Contains("Enter open", board);
         Assert.Matches(@"work-\d+ is lost: no retry so far", page);
         Assert.Matches(@"work-\S+ on S\d: TASK_FAILED after \d\.\d s", page);
     }
@@ -64,7 +64,7 @@ public sealed class JobsConsoleTests
         var console = Start(new(Purpose: Purpose.Batch)).Wait(30);
 
         Assert.Empty(console.Run.Cluster.View.Frameworks);
-        Assert.Contains("jobs: 6 finished, 0 retried, 0 lost, 0 twice", console.Screen);
+        Assert.Contains("jobs: 6 finished", console.Screen);
     }
 
     [Fact]
@@ -91,7 +91,7 @@ public sealed class JobsConsoleTests
     [Fact]
     public void A_story_that_is_weak_for_a_lost_job_offers_the_form_at_the_deciding_field()
     {
-        const string Hint = "V sets whether jobs are retried";
+        const string Hint = "V to set whether jobs are retried";
         var console = LoseJob(Start(Dropping)).Wait(130);
         var before = console.Screen;
 
@@ -111,8 +111,8 @@ public sealed class JobsConsoleTests
 
         var screen = console.Wait(100).Screen;
 
-        Assert.Contains("pass: recovered; not verified: the return", screen);
-        Assert.Contains("u brings it back sooner", screen);
+        Assert.Matches(@"pass: recovered; not verified: the\W+return", screen);
+        Assert.Contains("press u to bring it back sooner", screen);
     }
 
     [Theory]
@@ -127,7 +127,7 @@ public sealed class JobsConsoleTests
         var screen = LoseJob(console).Screen;
 
         Assert.Equal(passes, screen.Contains("✓ pass"));
-        Assert.Equal(!passes, screen.Contains("fix your code"));
+        Assert.Equal(!passes, screen.Contains("after your fix"));
     }
 
     [Fact]

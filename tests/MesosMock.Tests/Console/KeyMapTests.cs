@@ -7,7 +7,7 @@ public sealed class KeyMapTests
     {
         var console = With(("Ctrl-F", "key fail"), ("f", "key none"), ("d", "key cut-off"));
 
-        Assert.Contains(" Ctrl-F fail task  d cut off agent  K kill agent", console.Screen);
+        Assert.Contains(" Ctrl-F fail task  K kill agent  d partition", console.Screen);
         Assert.Matches("d c +partitions the agent", console.Press("? Enter").Screen);
         Assert.Equal(
             ["tasks force task(work-0.1) FAILED", "agents partition agent(S0)"],
@@ -19,7 +19,7 @@ public sealed class KeyMapTests
     {
         var console = With(("f", "key rescind"));
 
-        Assert.Contains("force state", console.Press("4 f").Screen);
+        Assert.Contains("fail or drop task", console.Press("4 f").Screen);
     }
 
     [Fact]
@@ -27,7 +27,7 @@ public sealed class KeyMapTests
     {
         var console = With(("X", "key close")).Press("W");
 
-        Assert.Contains("X closes", console.Screen);
+        Assert.Contains("X close", console.Screen);
         Assert.Null(console.Press("X").Terminal.App.Context.Dialog);
     }
 

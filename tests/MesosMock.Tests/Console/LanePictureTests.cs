@@ -11,11 +11,12 @@ public sealed class LanePictureTests
     [Theory]
     [InlineData(Bug.None, Fail, @"━✖[·▒]*━{20,} +back after")]
     [InlineData(Bug.IgnoresFailed, Fail, @"━✖·{20,} +missing for 40 s")]
-    [InlineData(Bug.None, "agents kill agent({agent})", @"agent S\d +━+\?{20,} +dead for 40 s")]
+    [InlineData(Bug.None, "agents kill agent({agent})", @"agent S\d +━+\?{20,} +killed for 40 s")]
     [InlineData(Bug.WaitsForUnreachable, "agents kill agent({agent})", @"\? +UNREACHABLE for")]
     [InlineData(Bug.KeepsReplacedTasks, Partition, @"━2{10,} +2 copies for")]
     [InlineData(Bug.RelaunchesWhenSubscribed, "frameworks disconnect all", @"2{20,} +2 copies")]
-    [InlineData(Bug.NeverResubscribes, "master failover", @"stream +━+\?{20,} +away for 40 s")]
+    [InlineData(
+        Bug.NeverResubscribes, "master failover", @"stream +━+\?{20,} +disconnected for 40 s")]
     [InlineData(Bug.None, "fault add task.crash-loop", @"(✖[·▒━]*){3,} +FAILED \d+ times")]
     public void The_picture_shows_what_has_followed_a_failure(Bug bug, string line, string pattern)
     {
@@ -77,7 +78,8 @@ public sealed class LanePictureTests
 
         var screen = console.Wait(0).Press("8").Screen;
 
-        Assert.Matches("connected.*\n.*missing.*\n.*back after.*\n.*1 more .* ran on", screen);
+        Assert.Matches(
+            "connected.*\n.*missing.*\n.*back after.*\n.*1 more .* kept running", screen);
     }
 
     [Fact]
@@ -103,7 +105,7 @@ public sealed class LanePictureTests
         var opened = console.Press("1 W 8").Screen;
 
         Assert.DoesNotMatch("━✖", present);
-        Assert.Matches("▼ force FAILED(.*\n){2}.*━✖.*back after", opened);
+        Assert.Matches("▼ fail task(.*\n){2}.*━✖.*back after", opened);
         Assert.Matches("▸.* action +tasks force", opened);
     }
 

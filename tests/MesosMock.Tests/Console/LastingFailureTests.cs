@@ -68,7 +68,7 @@ public sealed class LastingFailureTests
 
     [Theory]
     [InlineData("tasks unready", "1 task unready: web-1")]
-    [InlineData("agents maintenance", "maintenance for S0, S1 1:00")]
+    [InlineData("agents maintenance", "maintenance for S0, S1, 1:00 left")]
     public void Its_letter_in_the_list_ends_a_failure(string name, string badge)
     {
         using var console = DrivenConsole.ReadyFor(name);
@@ -102,7 +102,7 @@ public sealed class LastingFailureTests
         console.Cluster.Advance(20);
         var change = Assert.Single(ChangesOf(console));
         Assert.Equal(
-            "S1 in maintenance 0:50", ActiveChangeText.LineOf(change, console.Cluster.Now));
+            "S1 in maintenance, 0:50 left", ActiveChangeText.LineOf(change, console.Cluster.Now));
 
         console.Cluster.Advance(60);
         Assert.Empty(ChangesOf(console));

@@ -106,7 +106,7 @@ public sealed class LintPaneTests : IDisposable
         MakeMistakes();
         Refresh(console);
 
-        Assert.Contains("lint ✖1 !1", console.Screen());
+        Assert.Contains("lint: 1 error, 1 warning", console.Screen());
     }
 
     [Fact]
@@ -151,7 +151,7 @@ public sealed class LintPaneTests : IDisposable
         Assert.Matches("web-1 .* ! lint", screen);
         Assert.DoesNotContain("web-2", screen);
         Assert.Contains("warning LAUNCH-SAME-ID: shop launched web-1 again", screen);
-        Assert.Contains("l evidence  remedy Give each launch a new task id", screen);
+        Assert.Contains("press l for the evidence; remedy: Give each launch a new task id", screen);
     }
 
     [Theory]
@@ -193,7 +193,7 @@ public sealed class LintPaneTests : IDisposable
         _shop.Launch(_shop.Offers.First(), "web-1");
         CallWithoutStreamId(_shop);
 
-        Assert.Contains("9 shows 1 about its framework", Open().Press("4", "l").Screen());
+        Assert.Contains("press 9 for 1 about its framework", Open().Press("4", "l").Screen());
     }
 
     [Fact]
@@ -218,7 +218,7 @@ public sealed class LintPaneTests : IDisposable
 
         var console = Open(40, 10).Press("9");
 
-        Assert.Contains($"1 · {_linter.View.Dropped} dropped", console.Screen());
+        Assert.Contains($"1 finding · {_linter.View.Dropped} not kept", console.Screen());
         Assert.Matches("✖ error +LAUNCH-SAME-ID", console.Screen());
         Assert.Matches(@"t-0\W+is\W+in\W+use", console.Press("Enter").Screen());
         Assert.Contains("1,000", console.Press("Esc", "a").Screen().Split('\n')[2]);

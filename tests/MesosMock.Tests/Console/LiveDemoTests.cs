@@ -13,9 +13,9 @@ public sealed class LiveDemoTests
         var during = console.Press("m f").Wait(1).Screen;
         var after = console.Wait(30).Screen;
 
-        Assert.Contains("3 tasks run on, unknown to the master (flawed)", during);
+        Assert.Contains("3 tasks run, unknown to the master (flawed)", during);
         Assert.Matches("● work-0.1 .*● work-1.2 .*● work-2.3", during);
-        Assert.Contains("3 agents · 3 running", during);
+        Assert.Contains("3 agents · 3 tasks running", during);
         Assert.DoesNotContain("unknown", after);
     }
 
@@ -40,7 +40,7 @@ public sealed class LiveDemoTests
     [InlineData("master failover", "fail the master over")]
     [InlineData("agents kill agent(S1)", "kill agent S1")]
     [InlineData("agents restart all --down 9s", "restart 3 agents, down 9s")]
-    [InlineData("tasks force task({task}) failed", "force FAILED on task work-0.1")]
+    [InlineData("tasks force task({task}) failed", "fail task work-0.1")]
     [InlineData("tasks crash-loop task({task})", "crash-loop task work-0.1")]
     [InlineData("frameworks silence all", "silence framework flawed")]
     [InlineData("fault add kill.lost", "add fault kill.lost")]
@@ -52,8 +52,8 @@ public sealed class LiveDemoTests
         var story = console.Run.Act(line, 1);
 
         Assert.Equal(title, StoryChoice.Of(story).Title);
-        Assert.Contains($"#{story.Sequence} {title} ", console.Wait(0).Screen);
-        Assert.Contains($"#{story.Sequence} {title} ", console.Press("W Enter").Screen);
+        Assert.Contains($" {title} ", console.Wait(0).Screen);
+        Assert.Contains($" {title} ", console.Press("W Enter").Screen);
     }
 
     [Fact]

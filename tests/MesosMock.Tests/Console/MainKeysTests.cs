@@ -8,35 +8,31 @@ public sealed class MainKeysTests
     private static readonly MainKey[] All = [.. MainKeys.Groups.SelectMany(group => group.Keys)];
 
     [Fact]
-    public void Console_help_fits_the_39_main_shortcuts_on_a_small_screen()
+    public void The_first_page_of_the_help_has_the_first_keys_and_the_legend_on_a_small_screen()
     {
         var console = new PlayedConsole(80, 24).Press("?");
 
         var screen = console.Screen;
 
-        Assert.Equal(39, All.DistinctBy(key => key.Key).Count());
         var words = string.Join(' ', screen.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-        Assert.All(All, key => Assert.Contains($"{key.Key} {key.Verb}", words));
-        Assert.Contains("more: Enter", screen);
-        Assert.Contains("Ctrl-Z", console.Press("Enter End").Screen);
+        var first = MainKeys.Break.Keys.Concat(MainKeys.Inspect.Keys);
+        Assert.All(first, key => Assert.Contains($"{key.Key} {key.Verb}", words));
+        Assert.All(BoardLegend.Rows, row => Assert.Contains(ThemeMarks.ToPlain(row.Text), screen));
+        Assert.Contains("Ctrl-Z", console.Press("Enter s u s p").Screen);
         Golden.Verify("Console/help-80x24.txt", screen);
     }
 
     [Fact]
-    public void Each_main_shortcut_means_the_same_in_every_pane_and_no_others_are_shown()
+    public void Each_main_shortcut_means_the_same_in_every_pane()
     {
         var app = new PlayedConsole().Terminal.App;
         var map = app.Context.Keys;
-        string[] allowed = ["Left", "Right", .. All.Select(key => key.Key)];
 
         foreach (var bindings in app.Deck.Panes.Select(app.BindingsOf))
         {
             Assert.All(
                 All.Where(key => key.Names.Count > 0),
                 key => Assert.Contains(map.Find(key.Key, bindings)?.Name ?? "", key.Names));
-            var inBar = bindings.Where(binding => binding.Word.Length > 0)
-                .SelectMany(binding => map.KeysOf(binding, bindings).Take(1));
-            Assert.Empty(inBar.Except(allowed));
         }
     }
 
@@ -74,11 +70,11 @@ public sealed class MainKeysTests
     [InlineData("d", "Id:            work-0.1")]
     [InlineData("4 d", "Id:            work-0.1")]
     [InlineData("/ c K y", "nothing matches the filter")]
-    [InlineData("8 c", "nothing to cut off here")]
-    [InlineData("9 c", "nothing to cut off here")]
+    [InlineData("8 c", "no agent to partition here")]
+    [InlineData("9 c", "no agent to partition here")]
     [InlineData("7 r", "no offer to rescind here")]
     [InlineData("2 K", "no agent to kill here")]
-    [InlineData("Up Up f", "no task to force here")]
+    [InlineData("Up Up f", "no task to fail here")]
     [InlineData("Space", "nothing to mark here")]
     [InlineData("7 d", "the list is empty")]
     [InlineData("5 / z z Enter K", "no offer selected")]

@@ -55,8 +55,8 @@ public sealed class OfferScreenTests
     }
 
     [SampledTheory(2)]
-    [InlineData("launch", "accepted after 250 ms, 0 s ago launched web-0; filter 5 s")]
-    [InlineData("decline", "declined after 250 ms, 0 s ago filter 5 min")]
+    [InlineData("launch", "accepted after 250 ms, 0 s ago launched web-0; filtered for 5 s")]
+    [InlineData("decline", "declined after 250 ms, 0 s ago filtered for 5 min")]
     [InlineData("offers rescind offer(O0)", "rescinded after 250 ms")]
     [InlineData("offers expire offer(O0)", "expired after 250 ms")]
     [InlineData("offers rescind offer(O0) --silent", "discarded after 250 ms")]
@@ -74,7 +74,7 @@ public sealed class OfferScreenTests
         };
 
         Assert.True(reply.IsSuccess);
-        Assert.Contains(shown, world.Press("5", "Home"));
+        Assert.Contains(shown, world.Press("5", "End"));
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class OfferScreenTests
         var world = new OfferWorld();
         world.Web.Offers.ToList().ForEach(offer => world.Web.Decline(offer));
 
-        Assert.Contains("A rescinds the next one", world.Press("5", "r"));
+        Assert.Contains("A to rescind the next one", world.Press("5", "r"));
     }
 
     [Fact]

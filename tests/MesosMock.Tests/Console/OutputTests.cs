@@ -46,7 +46,7 @@ public sealed class OutputTests
 
         _console.Wait(0).Press("8 o End Space");
 
-        Assert.Contains("marks 1", _console.Screen);
+        Assert.Contains("1 marked", _console.Screen);
         Assert.Empty(_console.Terminal.App.Pane.MarkedEntries);
     }
 

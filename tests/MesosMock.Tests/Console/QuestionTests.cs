@@ -28,7 +28,7 @@ public sealed class QuestionTests
         console.Framework.Launch(console.Framework.Offers.Last(), "say \"so\"");
         console.Refresh();
 
-        console.Press("4", "Down", "f", "k");
+        console.Press("4", "Home", "f", "k");
 
         var (line, reply) = Assert.Single(console.Answers);
         Assert.Equal("tasks force task(\"say \"\"so\"\"\") KILLED", line);
@@ -76,7 +76,7 @@ public sealed class QuestionTests
 
         var screen = console.Press("4", "*", "f", "f").Screen();
 
-        Assert.Contains("force task state: FAILED", screen);
+        Assert.Contains("fail or drop task: FAILED", screen);
         Assert.Contains("on 1,001 tasks: ", screen);
     }
 
@@ -103,7 +103,7 @@ public sealed class QuestionTests
         var screen = console.Press("k").Screen();
 
         Assert.Contains("on agent S0", screen);
-        Assert.Contains("restarts it.", screen);
+        Assert.Contains("to undo this.", screen);
         Assert.Contains("y confirm", screen);
     }
 

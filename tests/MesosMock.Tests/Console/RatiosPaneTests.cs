@@ -6,23 +6,25 @@ namespace MesosMock.Tests.Console;
 /// show.</summary>
 public sealed class RatiosPaneTests
 {
-    private const int StagingRow = 9;
+    private static readonly int StagingRow =
+        RatioRow.All.IndexOrEnd(row => row.Key == "delay_task_staging");
 
     [Fact]
     public void The_t_key_makes_the_last_ratio_change_temporary()
     {
         using var console = new DrivenConsole().Press("6", "Right", "Right", "t", "Enter");
 
-        Assert.Equal("ratio set task_failed=0.02 for 30s then=0", console.Answers[^1].Line);
-        Assert.Contains("00:30 → 0.00", console.Screen());
+        Assert.Equal(
+            "ratio set task_failed=0.02 for 30s then=0 --every 10s", console.Answers[^1].Line);
+        Assert.Contains("0:30 left, then 0%", console.Screen());
         console.Cluster.Advance(29);
         console.Refresh();
-        Assert.Contains("00:01 → 0.00", console.Screen());
+        Assert.Contains("0:01 left, then 0%", console.Screen());
 
         console.Cluster.Advance(2);
         console.Refresh();
 
-        Assert.DoesNotContain("→ 0.00", console.Screen());
+        Assert.DoesNotContain("then 0%", console.Screen());
         Assert.Equal(0, console.Cluster.Cluster.View.Ratios.RatioTaskFailed);
     }
 
@@ -40,7 +42,7 @@ public sealed class RatiosPaneTests
         console.Type(text).Press("Enter");
 
         Assert.Equal(
-            "ratio set task_failed=0.5 for 10s", Assert.Single(console.Answers).Line);
+            "ratio set task_failed=0.5 for 10s --every 10s", Assert.Single(console.Answers).Line);
     }
 
     [Fact]
@@ -59,12 +61,12 @@ public sealed class RatiosPaneTests
     }
 
     [Theory]
-    [InlineData(0, "30x", "ratio set task_failed=0.01 for 30x then=0")]
-    [InlineData(StagingRow, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
+    [InlineData(false, "30x", "ratio set task_failed=0.01 for 30x then=0 --every 10s")]
+    [InlineData(true, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
     public void A_mistyped_duration_for_a_temporary_ratio_leaves_the_ratios_unchanged(
-        int row, string text, string line)
+        bool isDelay, string text, string line)
     {
-        using var console = new DrivenConsole().Press(["6", .. Enumerable.Repeat("Down", row)]);
+        using var console = isDelay ? OnDelay() : new DrivenConsole().Press("6");
         console.Press("Right", "t", "Backspace", "Backspace", "Backspace");
         var ratios = console.Cluster.Cluster.View.Ratios;
 
@@ -83,24 +85,23 @@ public sealed class RatiosPaneTests
 
         console.Press("t", "Enter");
 
-        Assert.Contains("00:30 → 0s", console.Screen());
+        Assert.Contains("0:30 left, then 0s", console.Screen());
     }
 
     [Fact]
     public void Observed_ratios_count_randomly_drawn_task_outcomes_but_not_forced_ones()
     {
-        using var console = new DrivenConsole().Press("6", "x", "o", "4", "f", "l", "6");
+        using var console = new DrivenConsole().Press("4", "f", "l", "6", "x", "o");
         console.Cluster.Advance(0.1);
         console.Refresh();
-        Assert.DoesNotContain("Seen since", console.Screen());
+        Assert.DoesNotContain("1 of 1", console.Screen());
 
         console.Framework.Launch(console.Framework.Offers.Last(), "web-2");
         console.Cluster.Advance(15);
         console.Refresh();
 
-        Assert.Contains("(┃): 1 of 1.", console.Screen());
         var row = console.Screen().Split('\n').First(one => one.Contains("▸ tasks"));
-        Assert.Matches("100.00 +100.00", row);
+        Assert.Matches("100% .* 1 of 1", row);
         Assert.Equal(TaskState.Failed, console.Framework.Updates.Last().State);
     }
 
@@ -112,9 +113,10 @@ public sealed class RatiosPaneTests
         console.Press("Backspace", "Backspace", "Backspace", "Backspace").Type("100")
             .Press("Enter");
 
-        Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
-        Assert.Contains("✓ limited to what was left; + takes from the others", console.Screen());
-        Assert.Contains("✓ all tasks end DROPPED now", console.Press("x", "o").Screen());
+        Assert.Equal("ratio set task_dropped=0.99 --every 10s", console.Answers[^1].Line);
+        Assert.Contains(
+            "✓ limited to what was left; press + to take from the others", console.Screen());
+        Assert.Contains("✓ all tasks get DROPPED now", console.Press("x", "o").Screen());
     }
 
     [Fact]
@@ -159,7 +161,7 @@ public sealed class RatiosPaneTests
     public void In_the_Ratios_pane_arrow_keys_change_a_delay_and_t_makes_that_temporary()
     {
         var console = OnDelay();
-        Assert.Matches("▸ │ +delay: staging", console.Screen());
+        Assert.Matches("▸ tasks are STAGING after", console.Screen());
 
         console.Press("Right", ">", "t", "Enter");
 
@@ -171,7 +173,7 @@ public sealed class RatiosPaneTests
             ],
             console.Answers.Select(answer => answer.Line));
         Assert.All(console.Answers, answer => Assert.True(answer.Reply.IsSuccess));
-        Assert.Contains("00:30 → 0s", console.Screen());
+        Assert.Contains("0:30 left, then 0s", console.Screen());
     }
 
     [Fact]
@@ -232,8 +234,8 @@ public sealed class RatiosPaneTests
     {
         using var console = new DrivenConsole().Press("6", "Right", "L", "Down", "x", "o");
 
-        Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
-        Assert.Contains(" FAILED lock ", console.Screen());
+        Assert.Equal("ratio set task_dropped=0.99 --every 10s", console.Answers[^1].Line);
+        Assert.Contains(" FAILED locked ", console.Screen());
 
         console.Press("=");
 
@@ -246,7 +248,8 @@ public sealed class RatiosPaneTests
     {
         using var console = new DrivenConsole().Press("6", "x", "o", "Down", "+");
 
-        Assert.Equal("ratio set task_failed=0.99 task_dropped=0.01", console.Answers[^1].Line);
+        Assert.Equal(
+            "ratio set task_failed=0.99 task_dropped=0.01 --every 10s", console.Answers[^1].Line);
         Assert.True(console.Answers[^1].Reply.IsSuccess, console.Answers[^1].Reply.Body);
     }
 
@@ -257,7 +260,7 @@ public sealed class RatiosPaneTests
         int width, int height)
     {
         using var console = new DrivenConsole(width, height).Press("6", "End");
-        Assert.Matches("▸.* competitor memory", console.Screen());
+        Assert.Matches("▸ MB that each one wants", console.Screen());
 
         Assert.Matches("▸.* FAILED", console.Press("Home").Screen());
     }

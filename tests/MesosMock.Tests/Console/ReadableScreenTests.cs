@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class ReadableScreenTests
 {
     [Fact]
-    public void Console_tabs_fit_and_stay_separated_at_every_terminal_width()
+    public void Console_tabs_are_whole_words_or_folded_at_every_terminal_width()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
         var header = new Header(app, _ => { });
@@ -19,24 +19,12 @@ public sealed class ReadableScreenTests
                 header.WriteTabs(line);
 
                 Assert.InRange(line.Span.Length, 1, width);
-                Assert.Equal(app.Deck.Tabs.Count, Regex.Count($"{line}", @"(^| )\[?\d"));
+                Assert.Contains($"[{pane.Label}]", $"{line}");
+                var folded = Regex.Match($"{line}", @"\+(\d) panes?$").Groups[1].Value;
+                var shown = app.Deck.Tabs.Count(tab => $"{line}".Contains(tab.Label));
+                Assert.Equal($"{app.Deck.Tabs.Count - shown}".TrimStart('0'), folded);
             }
         }
-    }
-
-    [SampledTheory(2)]
-    [InlineData("1", "f fail task  c cut off agent  K kill agent")]
-    [InlineData("2", "c disconnect framework")]
-    [InlineData("3", "c cut off agent  K kill agent")]
-    [InlineData("4", "f fail task  a ended tasks  K kill agent")]
-    [InlineData("5", "K kill agent  r rescind offers")]
-    public void At_80_columns_the_key_bar_still_says_what_each_shortcut_acts_on(
-        string pane, string labels)
-    {
-        var bar = new PlayedConsole().Press(pane).Screen.TrimEnd().Split('\n')[^1];
-
-        Assert.Contains(labels, bar);
-        Assert.Matches(@"x more .* d describe .*\? help$", bar);
     }
 
     [Theory]

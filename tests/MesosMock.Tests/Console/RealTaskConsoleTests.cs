@@ -65,9 +65,9 @@ public sealed class RealTaskConsoleTests
     }
 
     [Theory]
-    [InlineData(1, null, null, "0 shows its output; fix your code")]
-    [InlineData(null, "its port is in use", null, "0 shows its output")]
-    [InlineData(null, null, "(Pdb)", "0 o types a command")]
+    [InlineData(1, null, null, "0 for its output, or . to replay")]
+    [InlineData(null, "its port is in use", null, "0 for its output")]
+    [InlineData(null, null, "(Pdb)", "0 o to type a command")]
     public void A_hint_leads_to_the_output_of_the_framework_and_not_of_the_selected_task(
         int? exitCode, string? cause, string? prompt, string hint)
     {

@@ -37,7 +37,33 @@ public sealed class SchedulerConsoleTests
         Assert.Equal(Frame, story.Steps[^2].Text);
         Assert.Contains("│ KeyError: 'TASK_FAILED'", _console.Screen);
         Assert.Contains("the process has exited with code 1", _console.Screen);
-        Assert.Contains(". plays this again", _console.Screen);
+        Assert.Contains(". to replay the failure", _console.Screen);
+    }
+
+    [Fact]
+    public void A_small_screen_tells_a_crash_as_the_update_the_last_words_and_the_verdict()
+    {
+        _console.Run.Act("tasks force task({task}) FAILED", 1);
+
+        Show(Crashed with { LastLines = ["KeyError: 'TASK_FAILED'", $"  {Frame}", $"  {Frame}"] });
+
+        Assert.Matches(
+            "told flawed: 1 task FAILED.*\n.*output │ KeyError.*\n.*fail: the process has exited",
+            _console.Screen);
+        Assert.Contains("no framework", _console.Screen);
+        Assert.DoesNotContain("disconnected", _console.Screen);
+    }
+
+    [Fact]
+    public void The_story_of_a_crash_leaves_out_what_the_framework_wrote_before_the_action()
+    {
+        var story = _console.Run.Act(Fail, 1);
+        OutputLine last = new(3, OutputSource.Stderr, "boom") { At = new(default, story.Sequence) };
+
+        Show(Crashed with { Output = [.. Running.Output, last], LastLines = ["hello", "boom"] });
+
+        var steps = _console.Run.Stories[0].Steps.Where(step => step.Kind == StoryStepKind.Output);
+        Assert.Equal("boom", Assert.Single(steps).Text);
     }
 
     [Theory]

@@ -110,7 +110,9 @@ public sealed class ShortNameTests
 
     [Fact]
     public void The_describe_view_of_the_console_shows_the_full_id_of_a_task() =>
-        Assert.Contains($"Id:            {Id}", Launch().Press("4", "Down", "d").Screen());
+        Assert.Contains(
+            $"Id:            {Id}", Launch().Press("4", "/").Type("db").Press("Enter",
+            "d").Screen());
 
     private static DrivenConsole Launch()
     {

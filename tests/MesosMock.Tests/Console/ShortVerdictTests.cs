@@ -21,6 +21,6 @@ public sealed class ShortVerdictTests
         var panels = new StoryPanel(console.Wait(0).Terminal.App, ToneDrawing.Wrap);
         var text = ThemeMarks.ToPlain(string.Join('\n', panels.Write(new(50, height))));
 
-        Assert.Matches(@"#\d+ +✖ fail: 3 tasks still missing:(\s+work-\d,?){3}", text);
+        Assert.Matches(@" ✖ fail: 3 tasks still missing:(\s+work-\d,?){3}", text);
     }
 }

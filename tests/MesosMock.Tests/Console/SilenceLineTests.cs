@@ -7,7 +7,8 @@ public sealed class SilenceLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
     private const string CutOff = "agents partition agent({agent}) --detect 1s";
-    private const string Offer = "silent for 7 s; in a debugger? A turns the time limits off";
+    private const string Offer =
+        "silent for 7 s; in a debugger? press A to turn the time limits off";
 
     [Fact]
     public void After_5_s_the_line_offers_a_key_that_turns_the_limits_off()
@@ -32,9 +33,9 @@ public sealed class SilenceLineTests
         var console = new PlayedConsole(width: 160);
 
         Assert.Contains($"work-0 missing for 7 s, fails in 0:23  {Offer}", Stop(console, 7.5));
-        Assert.Contains("missing for 40 s  silent for 40 s; in a debugger? A", Wait(33));
+        Assert.Contains("missing for 40 s  silent for 40 s; in a debugger? press A", Wait(33));
         Assert.Equal(Verdict.Fail, console.Run.Stories[0].Verdict);
-        Assert.Contains("missing for 4 min  silent for 4 min; in a debugger? A", Wait(200));
+        Assert.Contains("missing for 4 min  silent for 4 min; in a debugger? press A", Wait(200));
 
         string Wait(double seconds) => console.Wait(seconds).Screen;
     }
@@ -44,7 +45,7 @@ public sealed class SilenceLineTests
     {
         var console = new PlayedConsole(traits: new() { Name = new('x', 40) });
 
-        Assert.Contains("silent for 45 s; debugger? A turns limits off", Stop(console, 45.5));
+        Assert.Contains("silent for 45 s; in a debugger? press A if so", Stop(console, 45.5));
     }
 
     [Fact]
@@ -58,7 +59,7 @@ public sealed class SilenceLineTests
         };
         console.Terminal.App.Context.Facts = new() { Keys = keys };
 
-        Assert.Contains("in a debugger? F5 turns the time limits off", Stop(console, 7.5));
+        Assert.Contains("in a debugger? press F5 if so", Stop(console, 7.5));
     }
 
     [Fact]
@@ -103,7 +104,7 @@ public sealed class SilenceLineTests
     {
         var console = new PlayedConsole(agents: 4, traits: new() { Suppresses = true });
 
-        Assert.Contains("in a debugger? A", Stop(console, 10, CutOff));
+        Assert.Contains("in a debugger? press A", Stop(console, 10, CutOff));
         Assert.DoesNotContain("silent", console.Wait(200).Screen);
         Assert.NotEqual(Verdict.Open, console.Run.Stories[0].Verdict);
     }
@@ -158,7 +159,8 @@ public sealed class SilenceLineTests
         var process = console.Run.Cluster.Simulator.Observers.Scheduler;
 
         process.Update(new("flawed") { State = SchedulerState.Running, IsSuspended = true });
-        Assert.Contains("process stopped; A turns the time limits off", console.Wait(1).Screen);
+        Assert.Contains(
+            "process stopped; press A to turn the time limits off", console.Wait(1).Screen);
 
         process.Update(new("flawed") { State = SchedulerState.Paused });
         Assert.DoesNotContain("limits off", Stop(console, 10));
@@ -174,7 +176,7 @@ public sealed class SilenceLineTests
 
         Assert.Contains("no time limit", lines[0]);
         Assert.Contains(lines, line => line.Contains("3/3 services  no time limit"));
-        Assert.Matches("time limit +never +║", console.Press("V").Screen);
+        Assert.Matches("must recover within +never +║", console.Press("V").Screen);
     }
 
     private static string Stop(PlayedConsole console, double seconds, string action = Fail)

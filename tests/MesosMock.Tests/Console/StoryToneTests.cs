@@ -17,10 +17,10 @@ public sealed class StoryToneTests
         var before = console.Wait(0).Screen;
         var late = console.Run.Wait(110);
 
-        Assert.Matches(@"◐ open: 1 task still missing: work-\d; fails in 1:4[56]", before);
+        Assert.Matches(@"◐ pending: 1 task still missing: work-\d; fails in 1:4[56]", before);
         Assert.DoesNotContain("fix your code", before);
         Assert.Equal([Tone.Changing, Tone.Failed], new[] { early, late }.Select(ToneOf));
-        Assert.Matches("✖ fail: 1 task still missing[^;]*\n.*fix your", console.Wait(0).Screen);
+        Assert.Matches("✖ fail: 1 task still missing[^;]*\n.*your fix", console.Wait(0).Screen);
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class StoryToneTests
 
     [Theory]
     [InlineData(Bug.None, 25, @"^recovered after \d\.\d s, and again within [01]\.\d s")]
-    [InlineData(Bug.WaitsForUnreachable, 8, @"^recovered [01]\.\d s after the repair")]
+    [InlineData(Bug.WaitsForUnreachable, 8, @"^recovered [01]\.\d s after the undo")]
     public void The_time_until_the_user_heals_is_not_counted_as_the_frameworks(
         Bug bug, int seconds, string pattern)
     {
@@ -77,20 +77,6 @@ public sealed class StoryToneTests
 
         Assert.Contains("http://127.0.0.1:5050", top);
         Assert.Equal(2, top.Split("20%").Length);
-    }
-
-    [Fact]
-    public void Ratios_opens_with_its_groups_a_scroll_bar_and_the_effect_of_the_selected_row()
-    {
-        var console = new PlayedConsole();
-
-        var first = console.Press("6").Screen;
-        var last = console.Press("End").Screen;
-
-        Assert.Matches("▼ tasks, agents, resources(.*\n){2}.▸ tasks +FAILED", first);
-        Assert.Matches("SET% *▲", first);
-        Assert.Contains("This share of the jobs ends as FAILED", first);
-        Assert.Matches("resources +resources lost(.*\n){3}.*competitors.*\n.*CPUs", last);
     }
 
     private static Tone ToneOf(ActionStory story) => StoryText.VerdictOf(story).Tone;

@@ -11,18 +11,20 @@ public sealed class StoryWaitTests
     {
         var console = new PlayedConsole().Press("c").Wait(19);
         Assert.Matches(
-            @"recovered in \d\.\d s; S\d returns in 0:41, u brings it back now", console.Screen);
+            @"recovered in \d\.\d s; S\d returns in 0:41, or now if you press u", console.Screen);
 
         Assert.Contains("✓ pass", console.Press("u").Wait(12).Screen);
     }
 
     [Theory]
-    [InlineData("agents partition agent({agent})", "S0 returns in 0:45, F brings it back now")]
-    [InlineData("agents partition agent({agent}) --detect 40s", "the outage in 0:25, F ends")]
-    [InlineData("fault add update.duplicate --for 1m", "has not fired yet, F ends it now")]
-    [InlineData("master failover --gap 30s", "a master leads in 0:15, F ends it now")]
+    [InlineData("agents partition agent({agent})", "S0 returns in 0:45, or now if you press F")]
+    [InlineData(
+        "agents partition agent({agent}) --detect 40s",
+        "pending: S0 becomes unreachable in 0:25; press F")]
+    [InlineData("fault add update.duplicate --for 1m", "has not fired yet; press F to end it")]
+    [InlineData("master failover --gap 30s", "a master leads in 0:15; press F to end it")]
     [InlineData("agents maintenance agent({agent}) --in 1m", "window begins in 0:45")]
-    [InlineData("agents kill all", "and active, :agents heal agent(S0) ends that")]
+    [InlineData("agents kill all", "and active; type :agents heal agent(S0) to end that")]
     public void The_wait_for_another_users_action_offers_no_undo(string line, string wait)
     {
         var console = new PlayedConsole(120, 35);
@@ -30,7 +32,7 @@ public sealed class StoryWaitTests
         console.Run.Act(line, 15);
 
         Assert.Contains(wait, console.Wait(0).Screen);
-        Assert.DoesNotContain(", u ", console.Screen);
+        Assert.DoesNotContain("press u", console.Screen);
     }
 
     [Fact]
@@ -62,7 +64,7 @@ public sealed class StoryWaitTests
 
         console.Run.Act("tasks force task({task}) FAILED", 0.1);
 
-        Assert.Contains("process runs again, F ends that", console.Wait(0).Screen);
+        Assert.Contains("process runs again; press F to end that", console.Wait(0).Screen);
     }
 
     [Fact]
@@ -89,9 +91,9 @@ public sealed class StoryWaitTests
     public void The_undo_is_offered_only_while_it_would_work()
     {
         var console = new PlayedConsole().Press("c");
-        Assert.Contains("u heals", Pass(console, 20));
+        Assert.Contains("press u to undo", Pass(console, 20));
 
-        Assert.DoesNotContain("u heals", Pass(console, 60));
+        Assert.DoesNotContain("press u to undo", Pass(console, 60));
     }
 
     [Theory]
@@ -112,7 +114,7 @@ public sealed class StoryWaitTests
         var refusal = new FreshClusterRequest().Replay(run.Cluster.View, run.Journal, story: null);
 
         Assert.Equal(isOffered, refusal is null);
-        Assert.Equal(isOffered, console.Wait(0).Screen.Contains("plays this again"));
+        Assert.Equal(isOffered, console.Wait(0).Screen.Contains("to replay"));
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class TableNoteTests
 
         var note = new TextLine { Room = room };
         TableNote.Write(
-            note, model, TableNote.OlderDropped, isPaused: false, isFollowing: true, newer: 0);
+            note, model, TableNote.OlderGone, isPaused: false, isFollowing: true, 0, "100");
 
         Assert.Equal(expected, note.ToString());
     }

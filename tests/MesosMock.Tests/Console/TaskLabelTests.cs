@@ -69,7 +69,7 @@ public sealed class TaskLabelTests : IDisposable
 
     [Theory]
     [InlineData("1", "api afe8")]
-    [InlineData("W", "FAILED on task api afe8")]
+    [InlineData("W", "fail task api afe8")]
     [InlineData("8", "UPDATE api afe8 TASK_FAILED")]
     public void The_screens_name_a_failed_task(string key, string text)
     {

@@ -32,10 +32,10 @@ public sealed class TasksPaneTests
         Assert.DoesNotContain("no longer listed", console.Screen());
 
         Pass(console, 2, speed);
-        Assert.Contains("0 · the selected row is no longer", console.Screen());
+        Assert.Contains("no tasks · the selected row is no longer", console.Screen());
 
         console.Type(":time speed 100").Press("Enter");
-        Assert.Contains("0 · the selected row is no longer", console.Screen());
+        Assert.Contains("no tasks · the selected row is no longer", console.Screen());
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class TasksPaneTests
 
         console.Press("/").Type("web-1").Press("Enter");
 
-        Assert.Contains("1 ended task matches; a shows ended ones", console.Screen());
+        Assert.Contains("1 ended task matches; press a to see ended tasks", console.Screen());
         Assert.Matches("web-1 .*FAILED", console.Press("a").Screen());
     }
 

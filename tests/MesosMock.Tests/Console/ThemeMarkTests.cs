@@ -70,7 +70,7 @@ public sealed class ThemeMarkTests
         var terminal = console.Terminal.Press("3", "/").Type("✖").Press("Enter", "y", "l");
 
         var copy = Assert.Single(terminal.Intents().OfType<Intent.Copy>());
-        Assert.Contains("✖ dead", copy.Text);
+        Assert.Contains("✖ killed", copy.Text);
     }
 
     private static Theme? Load(string text)

@@ -109,7 +109,7 @@ public sealed class TrafficPaneTests : IDisposable
         _traffic.Add(new TrafficRecord { Size = 77 });
         Update();
 
-        Assert.Contains(" 1, older ones were dropped · following", _console.Screen());
+        Assert.Contains(" 1 message, older ones are not kept · following", _console.Screen());
     }
 
     [Fact]
@@ -117,7 +117,7 @@ public sealed class TrafficPaneTests : IDisposable
     {
         _traffic.Missed = 9;
 
-        Assert.Contains(" 2, some were dropped · following", _console.Screen());
+        Assert.Contains(" 2 messages, some were not recorded · following", _console.Screen());
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed class TrafficPaneTests : IDisposable
     public void The_message_view_of_the_Traffic_pane_shows_its_keyboard_shortcuts()
     {
         _console.Press("Enter");
-        Assert.Contains("Tab other view · Enter folds · b breakpoint", _console.Screen());
+        Assert.Contains("Tab other view · Enter fold · b breakpoint", _console.Screen());
 
         Assert.Contains("[headers]", _console.Press("Tab").Screen());
     }
@@ -208,7 +208,7 @@ public sealed class TrafficPaneTests : IDisposable
         });
         Update();
 
-        Assert.Contains("Enter shows all", _console.Press("Enter").Screen());
+        Assert.Contains("Enter to see all", _console.Press("Enter").Screen());
         Assert.Contains("{", _console.Press("Enter").Screen());
     }
 

@@ -13,7 +13,8 @@ public sealed class TrendChartTests
 
         var screen = Watch(console.Act("agents kill agent(rack=r2)", 0), 20).Screen;
 
-        Assert.Matches(@"shop ━ running ╌ expected ▆ 80 failed.*▼ kill rack r2", screen);
+        Assert.Matches(
+            @"shop ━ services running ╌ expected ▆ 80 tasks hit.*▼ kill rack r2", screen);
         Assert.Matches(@"480┤ +━+┓╌+ ", screen);
         Assert.Matches(@"480┤.*\n.*│ +┗━+ ", screen);
         Assert.Matches(@" 0┤ +▆ +", screen);
@@ -38,8 +39,8 @@ public sealed class TrendChartTests
         var console = new BoardConsole(new(3), 120, 35);
         console.Cluster.Mesos.Subscribe("other");
 
-        Assert.Contains("shop ━ running", console.Wait(1).Screen);
-        Assert.Contains("other ━ running", console.Press("Home Down").Screen);
+        Assert.Contains("shop ━ services running", console.Wait(1).Screen);
+        Assert.Contains("other ━ services running", console.Press("Home Down").Screen);
     }
 
     [Fact]
@@ -55,7 +56,8 @@ public sealed class TrendChartTests
             console.Wait(1);
         }
 
-        Assert.Matches(@"(?s)flawed ▆ finished in 1 s ▆ 1 failed.*┤ +█.*0┤.*✖│ +▆", console.Screen);
+        Assert.Matches(
+            @"(?s)flawed ▆ jobs finished per 1 s ▆ 1 task hit.*┤ +█.*0┤.*✖│ +▆", console.Screen);
     }
 
     [Theory]

@@ -26,7 +26,7 @@ public sealed class VerdictLineTests
     [InlineData(Bug.None, Fail, 30, "✓ pass: recovered, 3 of 3 running")]
     [InlineData(Bug.RelaunchesLate, Fail, 60, "! weak: recovered, but slowly")]
     [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0")]
-    [InlineData(Bug.None, "master failover", 2, "◐ open: a master leads in 0:03")]
+    [InlineData(Bug.None, "master failover", 2, "◐ pending: a master leads in 0:03")]
     [InlineData(Bug.None, "master failover", 40, "✓ pass: recovered, 3 of 3 running")]
     public void The_screen_and_the_results_have_the_same_word_and_reason(
         Bug bug, string action, int seconds, string line)
@@ -52,7 +52,7 @@ public sealed class VerdictLineTests
 
         results.Update(new(Instant.Epoch, [story], Checks: [], LintView.Off));
 
-        Assert.Contains("◐ open: no agent is alive and active", console.Wait(0).Screen);
+        Assert.Contains("◐ pending: no agent is alive and active", console.Wait(0).Screen);
         Assert.Equal(Verdict.Unclear, Assert.Single(results.All).Verdict);
     }
 

@@ -8,7 +8,7 @@ public sealed class VerdictListTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
     private const string Lose = "tasks force task({task}) LOST";
-    private const string Pinned = @"(?s)#\d+ +✖ fail: 1 task still missing.*\(W[\s│]+opens[\s│]+it";
+    private const string Pinned = "(?s)press W for all.*earlier: +✖ fail: 1 task still missing";
 
     [Fact]
     public void A_failure_stays_in_the_panel_behind_later_passes_until_it_is_opened()
@@ -17,11 +17,11 @@ public sealed class VerdictListTests
 
         Assert.Matches(Pinned, console.Screen);
         Assert.Matches(Pinned, console.Press("4").Screen);
-        Assert.Contains("✓ 6  ✖ 1", console.Screen.Split('\n')[0]);
+        Assert.Contains("6 passed, 1 failed", console.Screen.Split('\n')[0]);
         Assert.Matches(Pinned, console.Press("1 W Esc").Screen);
 
         Assert.DoesNotContain("✖ fail", console.Press("W End Enter Esc Esc").Screen);
-        Assert.Contains("✓ 6  ✖ 1", console.Screen.Split('\n')[0]);
+        Assert.Contains("6 passed, 1 failed", console.Screen.Split('\n')[0]);
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class VerdictListTests
 
         Assert.Contains("told flawed", console.Wait(0).Screen);
         Assert.DoesNotContain("told flawed", console.Wait(20).Screen);
-        Assert.Matches(@"#\d+  ✓ pass: recovered, 3 of 3 running · force FAILED", console.Screen);
+        Assert.Matches(@"✓ pass: recovered, 3 of 3 running · fail task", console.Screen);
     }
 
     [Fact]
@@ -42,8 +42,8 @@ public sealed class VerdictListTests
 
         Assert.Contains(console.Run.Stories, story => story.IsHeal);
         Assert.Contains("✖ fail: 1 task still missing", console.Screen);
-        Assert.DoesNotMatch("✓ 1|heal all", console.Screen);
-        Assert.DoesNotContain("heal all", console.Press("W").Screen);
+        Assert.DoesNotMatch("1 passed|· undo all", console.Screen);
+        Assert.DoesNotContain("undo all failures", console.Press("W").Screen);
     }
 
     [Theory]
@@ -81,7 +81,7 @@ public sealed class VerdictListTests
         var table = console.Wait(0).Press("W").Screen;
 
         Assert.Matches("ACTION +VERDICT +TASKS HIT +RECOVERED IN", table);
-        Assert.Matches(@"force FAILED on 3 tasks +✓ pass +3 +\d+\.\d s", table);
+        Assert.Matches(@"fail 3 tasks +✓ pass +3 +\d+\.\d s", table);
         Assert.Matches(@"kill agent S0 +✓ pass +1 +\d+\.\d s", table);
         Assert.Contains("S0 is marked unreachable", console.Press("Down Enter").Screen);
         Assert.Contains("TASKS HIT", console.Press("Esc").Screen);
@@ -108,7 +108,7 @@ public sealed class VerdictListTests
 
         console.Run.Act(Lose, 1);
 
-        Assert.Matches(@"▸ #\d+ +force FAILED", console.Wait(0).Screen);
+        Assert.Matches(@"▸ #\d+ +fail task", console.Wait(0).Screen);
     }
 
     private static PlayedConsole FailAndPass(int passes)

@@ -5,7 +5,7 @@ public sealed class GradeCommandTests
 {
     [SampledTheory(3)]
     [InlineData("", "no framework: put its command after --")]
-    [InlineData("./scheduler", "the framework's command follows --")]
+    [InlineData("./scheduler", "put -- before your framework's command")]
     [InlineData("--", "the framework's command is missing")]
     [InlineData("--wait -- x", "cannot be combined")]
     [InlineData("--only agent-gon -- x", "did you mean \"agent-gone\"?")]

@@ -9,8 +9,8 @@ namespace MesosMock.Tests.Grading;
 /// <summary>The account of jobs in the reports of runs, scenarios and checks.</summary>
 public sealed class JobsReportTests
 {
-    private const string Line = "jobs: 41 finished, 3 retried, 30 lost, 1 twice";
-    private const string OneLost = @"jobs: \d+ finished, 0 retried, 1 lost, 0 twice";
+    private const string Line = "jobs: 41 finished, 3 retried, 30 lost, 1 finished twice";
+    private const string OneLost = @"jobs: \d+ finished, 1 lost";
 
     private const string Scenario = """
         cluster.run_for = '5s'

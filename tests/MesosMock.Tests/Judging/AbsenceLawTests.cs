@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Judging;
 public sealed class AbsenceLawTests
 {
     private const string Remove = "agents remove agent({agent})";
-    private const string Warning = "The framework was away, but here it stays";
+    private const string Warning = "The framework had disconnected, but here it stays";
 
     // The linter would fail a framework that comes back with a new id.
     private const string Cluster =

@@ -201,11 +201,19 @@ public sealed class JobVerdictTests
     [Theory]
     [InlineData("dropped", "^map-[0-9]+ did not run again; if that is intended, set retries_jobs$")]
     [InlineData("always twice", "^recovered after .*; .*jobs finished twice, as without a")]
-    [InlineData("finished behind a partition", "1 job finished twice, since a run seemed lost")]
+    [InlineData(
+        "finished behind a partition", "1 job finished twice, since the first run seemed lost")]
     [InlineData("dropped, as stated", "^as expected; 1 job is lost, as retries_jobs = false")]
     [InlineData("a retry limit", "^map-1 did not run again after 3 tries")]
     public void A_story_names_the_job_and_the_key_or_the_count(string name, string end) =>
         Assert.Matches(end, Cases[name].Start().Act(Cases[name].Failure, 70).End);
+
+    [Theory]
+    [InlineData("finished behind a partition", @"^1 job finished twice: map-\d+$")]
+    [InlineData("always twice", @"finished twice.*: map-\d+, map-\d+")]
+    public void The_last_step_of_a_story_names_the_jobs_that_finished_twice(
+        string name, string step) =>
+        Assert.Matches(step, Cases[name].Start().Act(Cases[name].Failure, 70).Steps[^1].Text);
 
     [Theory]
     [InlineData(JobHabit.None, "Pass")]

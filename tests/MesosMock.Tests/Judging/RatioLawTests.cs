@@ -26,10 +26,10 @@ public sealed class RatioLawTests
 
         Assert.All(frames, frame =>
         {
-            Assert.Matches($"◐ open: so far {frame.Recovered} of {frame.Failures} ", frame.Board);
+            Assert.Matches($"pending: so far {frame.Recovered} of {frame.Failures} ", frame.Board);
             Assert.DoesNotMatch("✖ flawed|pass|unclear|is still on|goes on", frame.Board);
-            Assert.Matches($@"◐ open +{frame.Failures} +{frame.Longest} ", frame.Table);
-            Assert.Equal("1 verdict: 1 open", frame.Results);
+            Assert.Matches($@"◐ pending +{frame.Failures} +{frame.Longest} ", frame.Table);
+            Assert.Equal("1 verdict: 1 pending", frame.Results);
         });
         Assert.Contains(frames, frame => frame.Recovered < frame.Failures);
         Assert.InRange(frames[^1].Recovered, 5, int.MaxValue);
@@ -67,7 +67,7 @@ public sealed class RatioLawTests
         {
             Assert.Contains("✖ flawed", frame.Board);
             Assert.DoesNotContain("fails in", frame.Board);
-            Assert.Matches(@"✖ fail, new +\d+ +- ", frame.Table);
+            Assert.Matches(@"✖ fail, unread +\d+ +- ", frame.Table);
         });
     }
 
@@ -188,17 +188,15 @@ public sealed class RatioLawTests
         private static int CheckHeader(string board, string table)
         {
             var header = board.Split('\n')[0];
-            (string Sign, string Word)[] verdicts =
-                [("✓", "pass"), ("!", "weak"), ("✖", "fail"), (@"\?", "unclear")];
-            foreach (var (sign, word) in verdicts)
+            foreach (var word in (string[])["pass", "weak", "fail", "unclear"])
             {
-                Assert.Equal(Regex.Count(table, $"#.*{sign} {word}"), CountOf(sign));
+                Assert.Equal(Regex.Count(table, $"#.*[✓!✖?] {word}"), CountOf(word));
             }
 
-            return CountOf("✓");
+            return CountOf("pass");
 
-            int CountOf(string sign) =>
-                NumberOf(Regex.Match(header, $@"  {sign} (\d+)(  |$)").Groups[1]);
+            int CountOf(string word) =>
+                NumberOf(Regex.Match(header, $@"verdicts:.*?(\d+) {word}").Groups[1]);
         }
 
         private void CheckLine(string board)

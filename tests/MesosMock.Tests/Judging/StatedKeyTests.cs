@@ -20,7 +20,7 @@ public sealed class StatedKeyTests
         var form = Assert.IsType<Form>(console.App.Context.Dialog);
 
         Assert.Equal(keys, ExpectationKey.All.Select(key => key.Name).Order());
-        Assert.Equal(keys, form.Fields.Select(field => field.Help.Split(':')[0]).Order());
+        Assert.Equal(keys, form.Fields.Select(field => field.Help.Split('(')[^1][..^1]).Order());
     }
 
     [Fact]

@@ -10,7 +10,7 @@ public sealed class OfferReasonTests
     private const string Usual = "cpus:4;mem:4096";
 
     [Theory]
-    [InlineData("agents kill all", "S0 is dead")]
+    [InlineData("agents kill all", "S0 is killed")]
     [InlineData("agents drain all", "S0 is drained")]
     [InlineData("agents deactivate all", "S0 is deactivated")]
     [InlineData("offers withhold agent(S0)", "S0 is withheld")]

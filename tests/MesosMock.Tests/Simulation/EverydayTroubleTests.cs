@@ -215,7 +215,7 @@ public sealed class EverydayTroubleTests
     {
         var story = new HandRun().Act("master failover --gap 20s", 10);
 
-        Assert.EndsWith("the next master does not lead yet", story.End);
+        Assert.EndsWith("no master leads yet", story.End);
     }
 
     private static IEnumerable<bool> Results(TaskStory story) =>

@@ -94,6 +94,6 @@ public sealed class DebuggingTests
 
         Assert.Equal(2, run.Stories.Count);
         var text = run.Export(run.Stories[0].Sequence);
-        Assert.Contains("a scenario cannot deliver, edit or drop", text);
+        Assert.Contains("a scenario cannot deliver, edit or lose", text);
     }
 }

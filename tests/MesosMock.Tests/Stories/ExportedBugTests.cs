@@ -30,7 +30,7 @@ public sealed class ExportedBugTests
     [InlineData(Bug.IgnoresDropped, "tasks force task({task}) DROPPED@20", "still missing")]
     [InlineData(Bug.IgnoresGoneByOperator, "agents gone agent({agent})@20", "still missing")]
     [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40", "still missing after 40 s")]
-    [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40;undo@6", "s after the repair")]
+    [InlineData(Bug.WaitsForUnreachable, $"{Cut}@40;undo@6", "s after the undo")]
     [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@70", "twice")]
     [InlineData(Bug.KeepsReplacedTasks, $"{Cut}@15;undo@10", "twice")]
     [InlineData(Bug.StaysOnItsAgent, "agents kill agent({agent})@30", "still missing")]

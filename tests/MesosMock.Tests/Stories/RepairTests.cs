@@ -10,11 +10,12 @@ public sealed class RepairTests
 
     [Theory]
     [InlineData("undo", "undo", Bug.None, true)]
-    [InlineData("heal", "heal all", Bug.None, true)]
-    [InlineData("agents heal agent(S0)", "heal agent S0", Bug.None, true)]
-    [InlineData("agents heal agent(S0)", "heal agent S0", Bug.KeepsReplacedTasks, false)]
+    [InlineData("heal", "undo all failures", Bug.None, true)]
+    [InlineData("agents heal agent(S0)", "undo the failures of agent S0", Bug.None, true)]
+    [InlineData(
+        "agents heal agent(S0)", "undo the failures of agent S0", Bug.KeepsReplacedTasks, false)]
     [InlineData("undo", "undo", Bug.KeepsReplacedTasks, false)]
-    [InlineData("heal", "heal all", Bug.KeepsReplacedTasks, false)]
+    [InlineData("heal", "undo all failures", Bug.KeepsReplacedTasks, false)]
     public void Events_after_a_partition_is_healed_decide_the_verdict_on_that_partition(
         string line, string words, Bug bug, bool recovers)
     {
@@ -51,9 +52,10 @@ public sealed class RepairTests
     [Theory]
     [InlineData("agents deactivate agent(S2)", "agents reactivate agent(S2)", "reactivate agent")]
     [InlineData("offers withhold agent(S2)", "offers release agent(S2)", "release")]
-    [InlineData("frameworks no-offers all", "frameworks heal all", "heal framework")]
+    [InlineData(
+        "frameworks no-offers all", "frameworks heal all", "undo the failures of framework")]
     [InlineData("tasks unhealthy task({task})", "tasks healthy task({task})", "healthy")]
-    [InlineData("fault add update.lost", "fault heal 1", "heal fault update.lost")]
+    [InlineData("fault add update.lost", "fault heal 1", "undo fault update.lost")]
     [InlineData("ratio set task_failed=0.3", "ratio set task_failed=0", "task_failed=0")]
     public void A_repair_of_any_kind_is_a_step_and_names_its_mark(
         string failure, string repair, string title)
@@ -121,7 +123,7 @@ public sealed class RepairTests
 
     [Fact]
     public void A_heal_action_with_nothing_to_heal_gets_its_own_story() =>
-        Assert.Equal("heal all", Assert.Single(Play(Bug.None, "heal@1").Stories).Title);
+        Assert.Equal("undo all failures", Assert.Single(Play(Bug.None, "heal@1").Stories).Title);
 
     /// <param name="bug">The framework's bug.</param>
     /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>

@@ -98,7 +98,7 @@ public sealed class StoryExportTests
 
         var refusal = host.Replay(run.Cluster.View, run.Journal, run.Stories[0].Sequence);
 
-        Assert.Contains("cannot be played again", refusal);
+        Assert.Contains("cannot be replayed", refusal);
     }
 
     [Theory]

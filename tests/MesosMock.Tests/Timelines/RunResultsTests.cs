@@ -49,7 +49,7 @@ public sealed class RunResultsTests
 
         var lines = _results.Describe(listed: []).ToList();
         Assert.Equal("2 verdicts: 1 pass, 1 fail", lines[0]);
-        Assert.Matches(@"^fail #\d+ force FAILED on task .*: 1 task still missing", lines[1]);
+        Assert.Matches(@"^fail #\d+ fail task .*: 1 task still missing", lines[1]);
         Assert.StartsWith("error ACK-MISSING: ", lines[2]);
     }
 
@@ -80,7 +80,7 @@ public sealed class RunResultsTests
 
         Update(run);
 
-        Assert.Matches("^open #.*: 1 task still missing", _results.Describe(listed: []).Last());
+        Assert.Matches("^pending #.*: 1 task still missing", _results.Describe(listed: []).Last());
     }
 
     [Fact]
@@ -112,7 +112,7 @@ public sealed class RunResultsTests
 
         var lines = _results.Describe(listed: []).ToList();
         Assert.Equal("711 verdicts: 710 pass, 1 fail", lines[0]);
-        Assert.Matches(@"^fail #\d+ force FAILED", lines[1]);
+        Assert.Matches(@"^fail #\d+ fail task", lines[1]);
         Assert.Equal(KeptStories.StoriesMax + RunResults.EarlierMax, _results.All.Count());
     }
 

@@ -21,7 +21,7 @@ internal static class ActiveChangeMenu
             .ToArray();
         if (changes.Count + faults.Length == 0)
         {
-            context.Notify("nothing is active: no agent is away, no fault or ratio is set");
+            context.Notify("nothing is active: no outage, no fault and no ratio");
             return;
         }
 
@@ -44,9 +44,9 @@ internal static class ActiveChangeMenu
         MenuEntry[] ends =
             [.. changes.Zip(Letters, (item, letter) => EntryOf(item, letter, faults, context))];
         var isCut = changes.Count > ends.Length;
-        var more = isCut ? $"the first {ends.Length} of {changes.Count} · " : "";
+        var more = isCut ? $" These are {ends.Length} of {changes.Count}." : "";
         context.Open(new Menu(
-            "active", $"{more}a letter ends it · Esc closes", [.. ends, .. disarmed])
+            "active faults", $"Press a letter to undo one.{more}", [.. ends, .. disarmed])
         {
             Unlisted = armed,
         });
@@ -60,7 +60,6 @@ internal static class ActiveChangeMenu
         {
             Tone = ActiveChangeText.ToneOf(item),
             LiveNote = () => NoteOf(item, context.View),
-            Help = ShortId.Words(item.EndLine),
         };
         var place = Array.FindIndex(faults, fault => fault.Number == item.Rule);
         if (place < 0)
@@ -71,7 +70,7 @@ internal static class ActiveChangeMenu
         var parameters = faults[place].Parameters.Select(pair => $"{pair.Key}={pair.Value} ");
         return entry with
         {
-            Help = $"{string.Concat(parameters)}Enter or {Digits[place]}: fire, arm or disarm it",
+            Help = $"{string.Concat(parameters)}Press Enter to fire, arm or disarm it.",
             Enter = () => OpenFault(faults[place], context),
         };
     }
@@ -99,6 +98,6 @@ internal static class ActiveChangeMenu
 
         context.Check(entries);
         context.Open(new Menu(
-            $"fault {fault.Number} {fault.FaultId}", "acts at once · Esc closes", entries));
+            $"fault {fault.Number} {fault.FaultId}", Menu.ChooseNote, entries));
     }
 }

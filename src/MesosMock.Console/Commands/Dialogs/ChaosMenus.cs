@@ -13,12 +13,12 @@ internal static class ChaosMenus
         ["after"] = "expires after",
         ["max"] = "hits at most",
         ["to"] = "next leader",
-        ["gap"] = "time without leader",
+        ["gap"] = "time without a master",
         ["down"] = "downtime",
         ["detect"] = "detection time",
         ["agents-back"] = "agents back after",
         ["grace"] = "grace period",
-        ["next"] = "message to drop",
+        ["next"] = "message to lose",
         ["seq"] = "story number",
         ["rate"] = "updates per second",
         ["illegal"] = "also ended tasks",
@@ -28,10 +28,27 @@ internal static class ChaosMenus
         ["share"] = "share taken",
     };
 
+    // The defaults that a menu's entry tells, with the words before each value.
+    private static readonly Dictionary<string, string> DefaultWords = new(StringComparer.Ordinal)
+    {
+        ["return-after"] = "for",
+        ["down"] = "down for",
+        ["gap"] = "no master for",
+        ["in"] = "starts in",
+        ["for"] = "for",
+        ["share"] = "takes",
+        ["next"] = "its next",
+    };
+
     // With more targets than this, a menu opens without checking which actions are possible.
     private const int ChecksMax = 100;
 
     private const char More = '+';
+
+    // The menus of tasks and of agents have another action under m.
+    private const char FailoverLetter = '#';
+    private const string FailoverName = "master failover";
+    private const string ActNote = "Press a key to act, or the right arrow for options.";
 
     // The target kind of an action that takes no targets.
     private const string NoTargets = "";
@@ -76,18 +93,16 @@ internal static class ChaosMenus
         var usual = byIsListed[true].Where(info => !info.IsRare);
         var rare = byIsListed[true].Where(info => info.IsRare);
         var infos = usual.Concat(rare).ToArray();
-        var note = infos.Any(info => info.Danger == Danger.Final)
-            ? $"! asks first · else {Note(ids)}"
-            : Note(ids);
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
-        var title = $"chaos · {Describe(noun, ids, context)}";
+        var title = $"actions on {Describe(noun, ids, context)}";
         var usualCount = usual.Count();
+        others = [FailoverEntryOf(context), .. others];
         MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
         context.Check(all);
 
         // Pressing the letter of an action that the menu does not list still shows what the action
         // needs.
-        var whole = new Menu(title, note, all)
+        var whole = new Menu(title, ActNote, all)
         {
             Unlisted = [.. byIsListed[false].Select(info => EntryOf(info, noun, ids, context))],
         };
@@ -102,12 +117,18 @@ internal static class ChaosMenus
         return EntryOf(info, NoTargets, [], context);
     }
 
+    public static MenuEntry FailoverEntryOf(ConsoleContext context)
+    {
+        var info = ActionCatalogue.Infos.Single(action => action.Name == FailoverName);
+        return EntryOf(info with { Key = FailoverLetter }, NoTargets, [], context);
+    }
+
     /// <summary>The board's menu while no target is under the cursor.</summary>
     public static Menu ForCluster(ConsoleContext context)
     {
-        MenuEntry[] entries = [ShortageEntryOf(context)];
+        MenuEntry[] entries = [FailoverEntryOf(context), ShortageEntryOf(context)];
         context.Check(entries);
-        return new("chaos · cluster", "acts at once · Right: form", entries);
+        return new("actions on the cluster", ActNote, entries);
     }
 
     public static Menu ForStates(IReadOnlyList<TargetKey> ids, ConsoleContext context)
@@ -126,8 +147,8 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. States.Select(state => CreateEntry(state.Letter, state.State))];
         context.Check(entries);
         var selected = Array.FindIndex(entries, entry => entry.Title == lastState);
-        var title = $"force state · {Describe("task", ids, context)}";
-        return Fold(new(title, Note(ids), entries) { First = selected }, UsualStates, context);
+        var title = $"fail or drop {Describe("task", ids, context)}";
+        return Fold(new(title, ActNote, entries) { First = selected }, UsualStates, context);
 
         MenuEntry CreateEntry(char letter, string state)
         {
@@ -142,18 +163,35 @@ internal static class ChaosMenus
 
     /// <summary>A menu of the actions that take no targets and whose names begin with the given
     /// noun.</summary>
-    public static Menu ForNoun(string noun, ConsoleContext context, params MenuEntry[] first)
+    public static Menu ForNoun(string noun, ConsoleContext context)
     {
         MenuEntry[] entries =
         [
-            .. first,
             .. ActionCatalogue.Infos
                 .Where(info => info.Name.StartsWith(noun + " ", StringComparison.Ordinal)
                     && info is { Targets: null, Key: not null })
                 .Select(info => EntryOf(info, NoTargets, [], context)),
         ];
         context.Check(entries);
-        return new(noun, "Esc closes", entries);
+        return new(noun, ActNote, entries);
+    }
+
+    /// <summary>The actions on the framework's process. They are folded below the demo's bugs.
+    /// </summary>
+    public static Menu ForProcess(MenuEntry[] bugs, ConsoleContext context)
+    {
+        var actions = ForNoun(SchedulerActions.Noun, context).Entries;
+        var process = new Menu("the framework's process", ActNote, actions) { Unlisted = bugs };
+        if (bugs is [])
+        {
+            return process;
+        }
+
+        var more = new MenuEntry(More, "restart, kill or pause it…", () => context.Open(process));
+        return new("plant a bug in the demo framework", "Press a digit.", [.. bugs, more])
+        {
+            Unlisted = actions,
+        };
     }
 
     public static Form FormOf(string name, ConsoleContext context)
@@ -219,30 +257,26 @@ internal static class ChaosMenus
         var isFinal = info.Danger == Danger.Final;
         var opensDialog = info.Name == ForceName || needsForm;
         var title = opensDialog ? info.Title : info.Title.TrimEnd('…');
-        if (isFinal)
-        {
-            title += " !";
-        }
-
-        var defaults = info.Parameters
-            .Where(parameter => parameter is { Default: not null, Type: not ParameterType.Mode })
-            .Select(parameter => $"{parameter.Name} {parameter.Default}");
-        var letter = info.Key ?? ' ';
-        var note = string.Join(' ', defaults.Take(2));
-        if (!char.IsLetter(letter) && info.Parameters.Count > 0 && !opensDialog)
-        {
-            // Only a letter key has an upper-case variant to open the entry's form.
-            note = note.Length > 0 ? $"{note} · Right: form" : "Right: form";
-        }
-
-        return new MenuEntry(letter, title, Run)
+        return new MenuEntry(info.Key ?? ' ', title, Run)
         {
             Help = info.Help,
-            Note = note,
+            Note = isFinal ? "asks first" : DescribeDefaults(info),
             Check = kind == NoTargets ? info.Name : CheckLineOf(request),
             Tone = isFinal ? Tone.Danger : Tone.Text,
             Edit = info.Parameters.Count > 0 ? OpenForm : null,
         };
+    }
+
+    /// <summary>Such as <c>no master for 5s</c>; may be empty.</summary>
+    private static string DescribeDefaults(ActionInfo info)
+    {
+        var defaults =
+            from parameter in info.Parameters
+            where parameter.Default is not null && DefaultWords.ContainsKey(parameter.Name)
+            select $"{DefaultWords[parameter.Name]} {parameter.Default}";
+
+        // The downtime of the old master matters only among several.
+        return string.Join(' ', defaults.Take(info.Name == FailoverName ? 1 : 2));
     }
 
     private static Form FormOf(
@@ -323,10 +357,6 @@ internal static class ChaosMenus
 
         return string.Join(' ', words);
     }
-
-    private static string Note(IReadOnlyList<TargetKey> ids) => ids.Count > 1
-        ? "asks once · Shift+letter: form"
-        : "acts at once · Shift+letter: form";
 }
 
 /// <summary>An action with its targets, fixed when the key was pressed.</summary>
@@ -338,7 +368,7 @@ internal sealed record ChaosRequest(
     // A lasting action on more tasks than this needs the same confirmation as an irreversible one.
     private const int LastingMax = 10;
 
-    /// <summary>Title of the confirmation, such as <c>force state: FAILED</c>.</summary>
+    /// <summary>Title of the confirmation, such as <c>fail or drop task: FAILED</c>.</summary>
     public string Title => Arguments.Length == 0
         ? Action.Title
         : $"{Action.Title.TrimEnd('…')}: {Arguments}";

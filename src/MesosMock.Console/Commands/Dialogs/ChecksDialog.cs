@@ -17,13 +17,14 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
             if (checks.Framework is not { } framework)
             {
                 return IsSelectedPlaying
-                    ? "checks · Enter cancels"
+                    ? "checks · press Enter to cancel"
                     : "checks · no framework is connected";
             }
 
-            var verb = IsSelectedPlaying ? "cancels" : "plays";
-            var tabHint = checks.Candidates.Count > 1 ? " · Tab next framework" : "";
-            return $"checks for {IdText.Of(framework, checks.Candidates)} · Enter {verb}{tabHint}";
+            var verb = IsSelectedPlaying ? "cancel" : "play one";
+            var tabHint = checks.Candidates.Count > 1 ? ", Tab for another framework" : "";
+            var name = IdText.Of(framework, checks.Candidates);
+            return $"built-in checks of {name} · press Enter to {verb}{tabHint}";
         }
     }
 

@@ -3,6 +3,9 @@ namespace MesosMock.Console.Commands;
 /// <summary>A searchable list; Enter runs the selected row.</summary>
 internal abstract class Chooser : ListDialog
 {
+    /// <summary>Whether the rows are choices, and not only text.</summary>
+    public virtual bool ShowsCursor => true;
+
     public abstract string Prompt { get; }
 
     public string Text { get; private set; } = "";
@@ -15,7 +18,7 @@ internal abstract class Chooser : ListDialog
     /// <summary>The text shown instead of an empty list.</summary>
     public virtual string NoMatchText => string.IsNullOrWhiteSpace(Text)
         ? ""
-        : $"nothing matches \"{Text.Trim()}\"; Ctrl-U clears the search";
+        : $"nothing matches \"{Text.Trim()}\"; press Ctrl-U to clear the search";
 
     public virtual void Type(string text)
     {
@@ -108,7 +111,7 @@ internal sealed class Palette(
             if (_proposed is { } proposed)
             {
                 var text = proposed.Reason.Length > 0 ? proposed.Reason : proposed.Help;
-                return $"Enter runs this line. {text}";
+                return $"Press Enter to run this line. {text}";
             }
 
             if (Selected >= Count)

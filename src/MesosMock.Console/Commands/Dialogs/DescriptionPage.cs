@@ -84,9 +84,10 @@ internal sealed class DescriptionPage(string title) : Page
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("findings", "l", "evidence", "shows the linter's findings about the object",
+        new("findings", "l", "shows the linter's findings about the object",
             GoToFindings)
         {
+            PageLabel = "evidence",
             Applies = () => ShowFindings is not null,
         },
     ];

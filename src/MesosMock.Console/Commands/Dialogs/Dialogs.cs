@@ -54,6 +54,8 @@ internal sealed record MenuEntry(char Letter, string Title, Action Run) : Choice
 internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> entries)
     : ListDialog
 {
+    public const string ChooseNote = "Press a key to choose.";
+
     public override string Title => title;
 
     public string Note => note;

@@ -5,11 +5,12 @@ namespace MesosMock.Console.Commands;
 /// <summary>The form that shows what the mock expects, and changes it.</summary>
 internal static class ExpectationForm
 {
+    private const string Title = "what the mock expects of your framework";
     private const string Guessed = " (guessed)";
     private const string Default = " (default)";
     private const string Yes = "yes";
     private const string No = "no";
-    private const string NotStated = "not stated";
+    private const string NotStated = "not set";
 
     public static void Open(ConsoleContext context)
     {
@@ -23,7 +24,7 @@ internal static class ExpectationForm
 
         // A verdict names the key, so the help does, too.
         List<FormField> fields =
-            [.. rows.Select(row => row.Field with { Help = $"{row.Key}: {row.Field.Help}" })];
+            [.. rows.Select(row => row.Field with { Help = $"{row.Field.Help} ({row.Key})" })];
         if (view.Options.HasFile)
         {
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
@@ -32,7 +33,7 @@ internal static class ExpectationForm
         var offered = ExpectationKeys.HasLastingProblem(context)
             ? FrameworkDesign.TimeoutKey
             : ExpectationKeys.FindDecidingKey(view);
-        context.Open(new Form("what the mock expects", fields, texts => Send(rows, texts, context))
+        context.Open(new Form(Title, fields, texts => Send(rows, texts, context))
         {
             First = Math.Max(0, Array.FindIndex(rows, row => row.Key == offered)),
         });
@@ -50,31 +51,31 @@ internal static class ExpectationForm
         var limit = FrameworkDesign.FormatTimeout(statedLimit ?? expectation.Timeout);
         var runTimeHelp = view.Options.RunsTasks
             ? "real tasks finish by themselves; after this time, a ratio or a rule may end them"
-            : "a time such as 5s, or never to keep them running; a task rule comes first";
+            : "such as 5s, or never to keep them running; the configuration can exempt tasks";
         return
         [
             new(RunTimes.Key, new(
-                hasOtherRules ? $"other {label}" : label,
+                hasOtherRules ? $"by default, {label}" : label,
                 runTimeHelp,
                 RunTimes.Format(runTime))),
             new(FrameworkDesign.KindKey, new(
-                "kind",
+                "kind of framework",
                 "service, batch (jobs; it may end when they are done), queue (it stays) or idle",
                 Mark(KindOf(expectation), expectation.IsKindStated, Guessed))),
             new(FrameworkDesign.ReplicasKey, new(
-                "services",
+                "number of services",
                 "how many tasks it keeps running; an empty field lets the mock guess",
                 Mark($"{expectation.Services}", stated.Replicas is not null, Guessed))),
             new(FrameworkDesign.RetriesJobsKey, new(
-                "jobs are retried",
+                "retries failed jobs",
                 "yes if a lost job must run again, else no; if empty, a lost job is weak",
                 WordOf(stated.RetriesJobs))),
             new(FrameworkDesign.RepeatsJobsKey, new(
-                "jobs are repeated",
+                "may rerun finished jobs",
                 "yes if a finished job may run again, else no; if empty, the mock guesses",
                 WordOf(stated.RepeatsJobs))),
             new(FrameworkDesign.TimeoutKey, new(
-                "time limit",
+                "must recover within",
                 "such as 10s (weak above a quarter of it), or never for a debugger",
                 Mark(limit, statedLimit is not null, Default))),
         ];
@@ -83,23 +84,23 @@ internal static class ExpectationForm
     private static Row[] FurtherRowsOf(FrameworkDesign stated) =>
     [
         new(FrameworkDesign.HealthyKey, new(
-            "healthy when",
+            "condition for being healthy",
             "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
             stated.Healthy ?? NotStated)),
         new(FrameworkDesign.ReplacesHealthyTasksKey, new(
-            "replaces healthy tasks",
+            "may replace healthy tasks",
             "yes if it kills or copies running tasks by design, as in an upgrade",
             WordOf(stated.ReplacesHealthyTasks))),
         new(FrameworkDesign.UnreachableWaitKey, new(
-            "unreachable wait",
+            "delay to replace unreachable",
             "how long it waits before it replaces an unreachable task, such as 5m",
             stated.UnreachableWait is { } wait ? DurationText.Format(wait) : NotStated)),
         new(FrameworkDesign.GangSizeKey, new(
-            "gang size",
+            "tasks restarted per failure",
             "how many tasks it restarts when one fails, including that one",
             stated.GangSize is { } size ? $"{size}" : NotStated)),
         new(FrameworkDesign.CalmTimeKey, new(
-            "calm time",
+            "must stay healthy for",
             "how long it must stay healthy to count as recovered",
             Mark(
                 DurationText.Format(stated.CalmTime),
@@ -129,7 +130,7 @@ internal static class ExpectationForm
         var save = texts.Count > rows.Length ? texts[^1].ToLowerInvariant() : No;
         if (save is not (Yes or No or ""))
         {
-            context.Refuse(SetExpectation.SaveName, $"save to the file: type {Yes} or {No}");
+            context.Refuse($"save to the file: type {Yes} or {No}");
             return;
         }
 
@@ -155,7 +156,7 @@ internal static class ExpectationForm
     {
         if (refusal is not null)
         {
-            context.Refuse(line, refusal);
+            context.Refuse(refusal);
             return;
         }
 

@@ -73,24 +73,26 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        Bind("send", ";", "delivers", "delivers the message, and stops at the next", Deliver),
-        new("step", ";", "steps 1 s", BreakKeys.StepHelp, BreakKeys.Step)
+        Bind("send", ";", "deliver", "delivers the message, and stops at the next", Deliver),
+        new("step", ";", BreakKeys.StepHelp, BreakKeys.Step)
         {
+            PageLabel = "step 1 s",
             Applies = () => _shown is null,
         },
-        new("pause", ",", "goes on", BreakKeys.PauseHelp, _ => GoOn()),
-        Bind("chaos", "x", "edits or drops", "opens the menu of actions", OpenMenu),
+        new("pause", ",", BreakKeys.PauseHelp, _ => GoOn()) { PageLabel = "go on" },
+        Bind("chaos", "x", "edit or lose", "opens the menu of actions", OpenMenu),
         Bind("change", "", "", "edits the message's JSON; Ctrl-S sends it", Edit),
-        Bind("discard", "", "", "drops the message", Drop),
-        Bind("discard-all", "", "", "drops the message and its retries", DropWithRetries),
-        new("fold", "Enter Space", "", "folds or unfolds the JSON object",
+        Bind("discard", "", "", "loses the message", Drop),
+        Bind("discard-all", "", "", "loses the message and its retries", DropWithRetries),
+        new("fold", "Enter Space", "folds or unfolds the JSON object",
             _ => _tree?.Toggle(Selected)),
     ];
 
     private KeyBinding Bind(
-        string name, string keys, string word, string help, Action<HeldMessageView> run) =>
-        new(name, keys, word, help, _ => run(_shown!)) // Applies has checked for null.
+        string name, string keys, string label, string help, Action<HeldMessageView> run) =>
+        new(name, keys, help, _ => run(_shown!)) // Applies has checked for null.
         {
+            PageLabel = label,
             Applies = () => _shown is not null,
         };
 
@@ -105,14 +107,14 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
         List<MenuEntry> entries =
         [
             new('e', "edit message, then deliver", () => Edit(held)),
-            new('d', "drop message", () => Drop(held)),
+            new('d', "lose message", () => Drop(held)),
         ];
         if (held.Message is TrafficMessage.ToScheduler { ResentUuid: not null })
         {
-            entries.Add(new('r', "drop message and retries", () => DropWithRetries(held)));
+            entries.Add(new('r', "lose message and retries", () => DropWithRetries(held)));
         }
 
-        console.Open(new Menu(held.Title, "Esc closes", entries));
+        console.Open(new Menu(held.Title, Menu.ChooseNote, entries));
     }
 
     private void Edit(HeldMessageView held) => console.Open(new Draft(

@@ -20,40 +20,27 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
 {
     private const int KeyColumns = 15;
 
-    private static readonly (Tone Tone, string Word)[] Signs =
-    [
-        (Tone.Running, "up"), (Tone.Changing, "changing"), (Tone.Failed, "failed"),
-        (Tone.Lost, "lost"), (Tone.Unreachable, "unreachable"), (Tone.Away, "away"),
-    ];
-
     private readonly IReadOnlyList<HelpLine> _all = all;
     private IReadOnlyList<HelpLine> _found = all;
     private bool _showsMore;
 
     public override string Title => title;
 
-    public override string Prompt => "search:";
+    public override string Prompt =>
+        ShowsOverview ? "Press Enter for all keys, or type to search:" : "search:";
 
-    public override string Detail
-    {
-        get
-        {
-            if (ShowsOverview)
-            {
-                return _all[^1].Text; // the signs
-            }
+    public override string Detail =>
+        _found.ElementAtOrDefault(Selected) is { IsTitle: false } line ? line.Text : "";
 
-            return Selected < Count && !_found[Selected].IsTitle ? _found[Selected].Text : "";
-        }
-    }
+    // The overview needs all rows at 80x24.
+    public override int DetailRows => ShowsOverview ? 0 : base.DetailRows;
 
-    // The overview needs the second row at 80x24.
-    public override int DetailRows => ShowsOverview ? 1 : base.DetailRows;
-
-    public override int Count => ShowsOverview ? overview.Count + 1 : _found.Count;
+    public override int Count => ShowsOverview ? overview.Count : _found.Count;
 
     public override string NoMatchText =>
-        $"nothing matches \"{Text.Trim()}\"; Esc and then {CommandKey} searches all failures";
+        $"nothing matches \"{Text.Trim()}\"; press Esc and {CommandKey} to search all failures";
+
+    public override bool ShowsCursor => !ShowsOverview;
 
     private string CommandKey { get; init; } = "";
 
@@ -68,7 +55,6 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
 
         var chaos = ActionsOf(app);
         context.Check(chaos);
-        var signs = Signs.Select(sign => $"{TaskStateText.SignOf(sign.Tone)} {sign.Word}");
         HelpLine[] lines =
         [
             .. Section("THIS PANE", LinesOf(pane.Bindings.Where(binding => !binding.IsRare))),
@@ -76,28 +62,26 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             .. Section("EVERYWHERE", LinesOf(context.Everywhere.Where(binding => !binding.IsRare))),
             .. Section("YOUR KEYS", ConfiguredKeysOf(app)),
             .. Section("RARELY NEEDED", LinesOf(app.Bindings.Where(binding => binding.IsRare))),
-            new("signs", string.Join("  ", signs)),
+            .. Section("SYMBOLS", BoardLegend.Rows.Select(row => new HelpLine("", row.Text))),
         ];
 
         // A bug report needs the seed, and the status line may have no room for the address.
         string[] facts = ["help", pane.Label, $"seed {context.Facts.Seed}", context.Sources.Url];
         var title = string.Join(" · ", facts.Where(fact => fact.Length > 0));
-        var help = new Help(title, lines, new KeyOverview(app))
+        return new Help(title, lines, new KeyOverview(app))
         {
             // With the classic keymap, open the help's full list, since only that can show the
             // several meanings of a key.
             _showsMore = context.Facts.HasClassicKeys,
             CommandKey = app.KeyOf("command"),
         };
-        help.Select(help.ShowsOverview ? KeyBinding.EndOfList : 0);
-        return help;
     }
 
     public override void Write(int place, TextLine line)
     {
         if (ShowsOverview)
         {
-            WriteOverview(place, line);
+            overview.Write(place, line);
             return;
         }
 
@@ -108,7 +92,11 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
             return;
         }
 
-        if (help.Reason.Length == 0)
+        if (help is { Keys: "", Run: null })
+        {
+            line.Add(Tone.Text, help.Text);
+        }
+        else if (help.Reason.Length == 0)
         {
             line.Add(Tone.Key, help.Keys).PadTo(KeyColumns).Add(' ').Add(Tone.Text, help.Text);
         }
@@ -147,18 +135,6 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
     protected override void Search()
     {
         _found = Text.Length == 0 ? _all : [.. _all.Where(Matches)];
-    }
-
-    private void WriteOverview(int place, TextLine line)
-    {
-        if (place < overview.Count)
-        {
-            overview.Write(place, line);
-            return;
-        }
-
-        line.Add(Tone.Text, "more: Enter lists all keys, typing searches them; ")
-            .Add($"{CommandKey} finds failures");
     }
 
     private bool Matches(HelpLine line) =>
@@ -216,6 +192,12 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
         {
             var submenu = app.Pane.Targets is null ? "" : $"{ListMenu.Letter} ";
             keys = $"{app.KeyOf("chaos")} {submenu}{letter}";
+        }
+
+        if (keys.Length == 0 && RowKeys.FindStateLetter(binding.Name) is { } state
+            && app.Context.FindKey("force", app.Bindings) is { } menu)
+        {
+            keys = $"{menu} {state}";
         }
 
         if (keys.Length == 0 && binding.Keys.Length > 0)

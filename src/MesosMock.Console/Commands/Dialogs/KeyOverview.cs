@@ -1,47 +1,51 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The help's overview of the main shortcuts, in columns that fit 80x24. Those that do not
-/// apply in the current pane are dimmed.</summary>
+/// <summary>The help's first page, which fits 80x24: the keys of the first ten minutes, and the
+/// board's symbols. Keys that do not apply in the current pane are dimmed.</summary>
 internal sealed class KeyOverview(ConsoleApp app)
 {
-    private const int ColumnWidthMin = 24;
+    private const int ColumnWidth = 36;
 
-    private readonly List<ToneText>[] _columns =
-    [
-        ColumnOf(app, MainKeys.Move, MainKeys.Keep),
-        ColumnOf(app, MainKeys.Inspect, MainKeys.Stop),
-        ColumnOf(app, MainKeys.Break),
-    ];
+    private readonly List<ToneText> _left = ColumnOf(app, MainKeys.Break);
+    private readonly List<ToneText> _right = ColumnOf(app, MainKeys.Inspect);
 
-    public int Count => _columns.Max(column => column.Count);
+    // A blank row stands above the legend.
+    public int Count => KeyRows + 1 + BoardLegend.Rows.Count;
+
+    private int KeyRows => Math.Max(_left.Count, _right.Count);
 
     public void Write(int row, TextLine line)
     {
-        var width = Math.Max(ColumnWidthMin, line.Room / _columns.Length);
-        foreach (var (place, column) in _columns.Index())
+        if (row > KeyRows)
         {
-            if (row < column.Count)
-            {
-                line.PadTo(place * width).Add(column[row]);
-            }
+            line.Add(BoardLegend.Rows[row - KeyRows - 1]);
+        }
+
+        if (row < _left.Count)
+        {
+            line.Add(_left[row]);
+        }
+
+        if (row < _right.Count)
+        {
+            line.PadTo(ColumnWidth).Add(_right[row]);
         }
     }
 
-    private static List<ToneText> ColumnOf(ConsoleApp app, params KeyGroup[] groups)
+    private static List<ToneText> ColumnOf(ConsoleApp app, KeyGroup group)
     {
-        var keyWidth = groups.SelectMany(group => group.Keys).Max(key => TextColumns.Of(key.Key));
+        var keyWidth = group.Keys.Max(key => TextColumns.Of(key.Key));
         List<ToneText> cells = [];
-        foreach (var group in groups)
+        foreach (var main in group.Keys)
         {
-            cells.Add(ToneText.Of(Tone.Title, group.Title.ToUpperInvariant()));
-            foreach (var main in group.Keys)
-            {
-                var (key, canAct) = FindKey(main, app);
-                var cell = new TextLine()
-                    .Add(canAct ? Tone.Key : Tone.Dim, key).PadTo(keyWidth).Add(' ')
-                    .Add(canAct ? Tone.Text : Tone.Dim, main.Verb);
-                cells.Add(cell.Finish());
-            }
+            var (key, canAct) = FindKey(main, app);
+            var plantsBugs = main.Names is [SchedulerKeys.Process]
+                && app.Context.Sources.Demo is { IsFramework: true };
+            var verb = plantsBugs ? "plant a bug, or restart the demo" : main.Verb;
+            var cell = new TextLine()
+                .Add(canAct ? Tone.Key : Tone.Dim, key).PadTo(keyWidth).Add("  ")
+                .Add(canAct ? Tone.Text : Tone.Dim, verb);
+            cells.Add(cell.Finish());
         }
 
         return cells;

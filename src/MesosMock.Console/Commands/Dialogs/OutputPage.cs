@@ -51,8 +51,8 @@ internal sealed class OutputPage(TaskView task, ConsoleContext context) : Page
     /// <param name="selected">Gives the selected task; null if there is none.</param>
     public static KeyBinding KeyFor(Func<TaskView?> selected)
     {
-        var help = "shows stdout and stderr of a real task";
-        return new KeyBinding("output", "o", "task output", help, OpenOutput)
+        var help = "shows the task's output, if --run-tasks executes it";
+        return new KeyBinding("output", "o", help, OpenOutput)
         {
             Applies = () => selected()?.Process is not null,
         };

@@ -7,8 +7,11 @@ internal abstract class Page : ListDialog
     public IReadOnlyList<KeyBinding> Bindings => field ??=
     [
         .. CreateOwnBindings(),
-        new("filter", "/", "search", "searches the page", _ => IsSearching = true),
-        new("close", "Esc q Enter", "closes", "closes the page", context => context.Close(this)),
+        new("filter", "/", "searches the page", _ => IsSearching = true) { PageLabel = "search" },
+        new("close", "Esc q Enter", "closes the page", context => context.Close(this))
+        {
+            PageLabel = "close",
+        },
         KeyBinding.Rare("next-match", "n", "goes to the next match of the last filter or search",
             _ => Find(Selected + 1, step: 1)),
         KeyBinding.Rare("previous-match", "N", "goes to the previous match",
@@ -62,7 +65,7 @@ internal abstract class Page : ListDialog
 
     /// <summary>The part of the title of a page that can follow new lines.</summary>
     protected string DescribeFollowing(bool isFollowing, ConsoleContext context) =>
-        isFollowing ? "following ▼" : $"{context.KeyOf("last", Bindings)} follows";
+        isFollowing ? "following ▼" : $"press {context.KeyOf("last", Bindings)} to follow";
 
     private void Find(int from, int step)
     {

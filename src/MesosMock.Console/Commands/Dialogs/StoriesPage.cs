@@ -1,10 +1,12 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>The table of the stories, the newest first, so that failures can be compared. It
 /// updates live.</summary>
 internal sealed class StoriesPage(ConsoleContext context) : Page
 {
-    private const int VerdictWidth = 12;
+    private const int VerdictWidth = 15;
     private const int TasksWidth = 9;
     private const int RecoveryWidth = 14;
     private const int ActionWidthMin = 10;
@@ -14,12 +16,13 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     private IReadOnlyList<StoryEntry>? _listed;
     private PanelLines _action = new(ActionWidthMin, (text, _) => [text]);
 
-    public override string Title => "what followed";
+    public override string Title => "verdicts";
 
     public override int Count => Math.Max(1, _entries.Length);
 
     public override ToneText Heading => new TextLine().In(Tone.Dim)
-        .PadTo(NumberWidth).Add("ACTION").PadTo(NumberWidth + _action.Width + 2).Add("VERDICT")
+        .Add("ID").PadTo(NumberWidth).Add("ACTION")
+        .PadTo(NumberWidth + _action.Width + 2).Add("VERDICT")
         .PadTo(NumberWidth + _action.Width + 2 + VerdictWidth)
         .Add("TASKS HIT").Add("RECOVERED IN".PadLeft(RecoveryWidth)).Finish();
 
@@ -41,7 +44,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     {
         if (_entries.ElementAtOrDefault(place) is not { } entry)
         {
-            line.Add(Tone.Dim, "no action has a story yet");
+            line.Add(Tone.Dim, StoryText.NoneYet);
             return;
         }
 
@@ -77,8 +80,9 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
     [
-        new("open", "Enter", "steps", "shows the steps of the selected story", _ => OpenSteps())
+        new("open", "Enter", "shows the steps of the selected story", _ => OpenSteps())
         {
+            PageLabel = "details",
             Applies = () => SelectedEntry is not null,
         },
         .. new StoryKeys(context, () => SelectedEntry).Create(),
@@ -103,9 +107,9 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     private string DescribeVerdict(StoryEntry entry)
     {
         var word = entry is { Run: null, Story: { } story }
-            ? TextTypes.WordOf(story.ShownVerdict)
+            ? VerdictWords.Of(story.ShownVerdict)
             : CheckText.WordOf(entry.State);
-        var mark = context.Verdicts.IsUnopened(entry) ? ", new" : "";
+        var mark = context.Verdicts.IsUnopened(entry) ? ", unread" : "";
         return $"{CheckText.SignOf(entry.State)} {word}{mark}";
     }
 

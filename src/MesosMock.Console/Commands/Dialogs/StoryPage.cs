@@ -73,26 +73,27 @@ internal sealed class StoryKeys(ConsoleContext context, Func<StoryEntry?> findEn
 
     public KeyBinding[] Create() =>
     [
-        new(GlobalKeys.NameOf(Timeline), $"{Timeline}", "timeline",
-            "shows the selected story in the Timeline",
+        new(SchedulerKeys.Replay, ".", "replays the selected story", _ => Replay())
+        {
+            PageLabel = "replay",
+            Applies = () => Story is { NeedsMessageChange: false } && !context.IsReadOnly,
+        },
+        new(GlobalKeys.Export, "E", "exports the selected story as a test", _ => Leave(Export))
+        {
+            PageLabel = "export as a test",
+            Applies = () => Story is not null,
+        },
+        new(GlobalKeys.NameOf(Timeline), $"{Timeline}", "shows the selected story in the Timeline",
             _ => Leave(story => context.GotoStory("timeline", story)))
         {
+            PageLabel = "timeline",
             Applies = () => Story is not null,
         },
-        new(SchedulerKeys.Output, "o", "output", "shows the output from the story's start",
+        new(SchedulerKeys.Output, "o", "shows the output from the story's start",
             _ => Leave(story => context.GotoStory("output", story)))
         {
+            PageLabel = "output",
             Applies = () => Story is not null && HasProcess,
-        },
-        new(GlobalKeys.Export, "E", "keep as a test", "writes the selected story as a test",
-            _ => Leave(Export))
-        {
-            Applies = () => Story is not null,
-        },
-        new(SchedulerKeys.Replay, ".", "play again", "plays the selected story again",
-            _ => Replay())
-        {
-            Applies = () => Story is { NeedsMessageChange: false } && !context.IsReadOnly,
         },
     ];
 

@@ -53,7 +53,7 @@ internal static class TaskDescription
         var state = TaskStateText.WordOf(task.State);
         if (view.IsUnknown(task))
         {
-            return $"{state}, {TaskStateText.UnknownToMaster} until its agent re-registers";
+            return $"{state}, {TaskStateText.UnknownToMaster} until its agent reregisters";
         }
 
         return TaskStateText.IsUnhealthy(task) ? $"{state}, unhealthy" : state;

@@ -16,9 +16,9 @@ internal static class DemoKeys
         }
 
         var plant = demo.Bugs.Select((bug, place) =>
-            new MenuEntry((char)(Remove + 1 + place), $"plant a bug: {bug.Text}", () => Plant(bug))
+            new MenuEntry((char)(Remove + 1 + place), $"it {bug.Text}", () => Plant(bug))
             {
-                Note = $"shows after {KeysOf(bug, context)}",
+                Note = $"then press {KeysOf(bug, context)}",
                 Help = $"Restarts the demo framework with --bug {bug.Name}.",
             });
         var remove = new MenuEntry(Remove, "remove the bug", () => Plant(bug: null))
@@ -71,7 +71,7 @@ internal static class DemoKeys
 
         // A failure before the restarted framework has subscribed would miss the bug.
         return context.Checks.Framework?.ReregisteredAt >= demo.PlantedAt
-            ? Hint("Press ", KeysOf(bug, context), $" to trigger the bug: the demo {bug.Text}.")
+            ? KeyHints.Instruct((KeysOf(bug, context), $"to trigger the bug: the demo {bug.Text}"))
             : ToneText.Of(Tone.Dim, "the demo framework starts with the bug");
     }
 
@@ -85,23 +85,19 @@ internal static class DemoKeys
 
         if (demo.Bug is null)
         {
-            var replay = context.KeyOf(SchedulerKeys.Replay, context.Everywhere);
-            return Hint("The demo has no bug now. Press ", replay, " to play the failure again.");
+            return new TextLine().Add(Tone.Text, "The demo has no bug now. ")
+                .Add(context.Hints.Offer(SchedulerKeys.ReplayHint))
+                .Finish();
         }
 
         var remove = $"{context.KeyOf(SchedulerKeys.Process, context.Everywhere)} {Remove}";
-        var look = SchedulerKeys.Hint(
-            context,
-            (SchedulerKeys.ChooseOutputKey(context), "shows its output"),
-            (GlobalKeys.NameOf('8'), "shows what ran when"));
-        return new TextLine().Add(look).Add(Tone.Key, remove).Add(Tone.Dim, " removes the bug")
-            .Finish();
+        var (output, text) = SchedulerKeys.OutputHint(context);
+        return KeyHints.Instruct(
+            (context.KeyOf(output, context.Everywhere), text), (remove, "to remove the bug"));
     }
 
-    public static ToneText Welcome(ConsoleContext context) => Hint(
-        "Press ",
-        context.KeyOf(SchedulerKeys.Process, context.Everywhere),
-        " to plant a bug in the demo framework, and watch the mock find it.");
+    public static ToneText Welcome(ConsoleContext context) => context.Hints.Offer(
+        (SchedulerKeys.Process, "to plant a bug in the demo framework; the mock will find it"));
 
     /// <summary>The user's keys for a bug's default ones: a menu's key, and a letter.</summary>
     private static string KeysOf(BugChoice bug, ConsoleContext context)
@@ -115,7 +111,4 @@ internal static class DemoKeys
             ? $"{context.KeyOf("chaos", bindings)} {bug.Keys}"
             : context.KeyOf(name, bindings) + bug.Keys[1..];
     }
-
-    private static ToneText Hint(string before, string keys, string after) =>
-        new TextLine().Add(Tone.Text, before).Add(Tone.Key, keys).Add(Tone.Text, after).Finish();
 }

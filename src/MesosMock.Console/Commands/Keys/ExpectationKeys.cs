@@ -11,7 +11,7 @@ internal static class ExpectationKeys
     private static readonly TimeSpan LongProblem = TimeSpan.FromSeconds(10);
 
     public static KeyBinding Create() =>
-        new(Name, "V", "", "shows what the mock expects, and changes it", ExpectationForm.Open);
+        new(Name, "V", "shows what the mock expects, and changes it", ExpectationForm.Open);
 
     /// <summary>Whether the newest story, or that of a replay, only waits for its time limit,
     /// or for ever without one.</summary>
@@ -66,7 +66,7 @@ internal static class ExpectationKeys
                 FrameworkDesign.HealthyKey => "when it is healthy",
                 _ => key,
             };
-            return HintWithReplay($"sets {what}", context);
+            return SchedulerKeys.HintBeforeVerdict(context, (Name, $"to set {what}"));
         }
 
         if (!CanChange(context))
@@ -79,9 +79,9 @@ internal static class ExpectationKeys
         if (followsLimit && HasLastingProblem(context))
         {
             var text = view.Options.Design.HasNoTimeLimit
-                ? "sets a time limit, for a verdict"
-                : "shortens the time limit";
-            return HintWithReplay(text, context);
+                ? "to set a time limit"
+                : "to shorten the time limit";
+            return SchedulerKeys.HintBeforeVerdict(context, (Name, text));
         }
 
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;
@@ -89,14 +89,9 @@ internal static class ExpectationKeys
             || (view.FindExpectation() is { LacksRunTime: true }
                 && newest?.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed));
         return lacksRunTime && context.Checks.Current is null
-            ? SchedulerKeys.Hint(context, (Name, "lets the tasks finish; now they run for ever"))
+            ? context.Hints.Offer((Name, "to let the tasks finish; now they run for ever"))
             : null;
     }
-
-    private static ToneText HintWithReplay(string text, ConsoleContext context) => new TextLine()
-        .Add(SchedulerKeys.Hint(context, (Name, text)))
-        .Add(SchedulerKeys.HintBeforeVerdict(context))
-        .Finish();
 
     private static bool CanChange(ConsoleContext context) =>
         !context.IsReadOnly && context.View?.Tested?.Framework is not null;

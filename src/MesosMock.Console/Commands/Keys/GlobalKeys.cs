@@ -27,40 +27,49 @@ internal static class GlobalKeys
 
     private static KeyBinding[] ClusterKeys(ConsoleApp app) =>
     [
-        new(Undo, "u", "undo", "undoes the last action, or heals its damage",
+        new(Undo, "u", "undoes the last action, as far as that is possible",
             context => context.Act(context.UndoLine)),
-        new(ActiveChanges, "F", "active faults",
+        new(ActiveChanges, "F",
             "lists outages, faults and ratios, with a key to end each",
             ActiveChangeMenu.Open),
-        new(Stories, "W", "stories", "lists the stories, with their verdicts", StoriesPage.Open),
-        new(Export, "E", "export test", "writes the failed or weak story, or the run, as a test",
+        new(Stories, "W", "lists the failures so far, with their verdicts", StoriesPage.Open),
+        new(Export, "E", "exports the failed or weak story, or the run, as a test",
             _ => app.Commands.Run(ScenarioExport.Command)),
-        new("pause", ",", "pause time", BreakKeys.PauseHelp, BreakKeys.PauseOrGoOn),
-        new("step", ";", "step time", BreakKeys.StepHelp, BreakKeys.Step),
-        new("master", "m", "master failover", "opens the master menu: failover",
-            context => context.Open(ChaosMenus.ForNoun("master", context))),
-        new(Suggested, "A", "", "runs the action that a story or a framework's line suggests",
+        new("pause", ",", BreakKeys.PauseHelp, BreakKeys.PauseOrGoOn),
+        new("step", ";", BreakKeys.StepHelp, BreakKeys.Step),
+        new("master", "m", "opens the master menu: failover",
+            context => context.Open(ChaosMenus.ForNoun("master", context)))
+        {
+            FindRank = () => app.Pane == app.Deck.Board ? KeyRank.Usual : KeyRank.Last,
+        },
+        new(Suggested, "A", "runs the action that a story or a framework's line suggests",
             context => context.RunSuggestion()),
         ExpectationKeys.Create(),
-        new(Trial, "X", "checks", "lists checks to play, with their verdicts", ChecksDialog.Open),
-        new("time", "T", "", "opens the time menu: next event, step, speed",
+        new(Trial, "X", "lists checks to play, with their verdicts", ChecksDialog.Open),
+        new("time", "T", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", context))),
-        new(HealKey.Name, "!", "", HealKey.Help, context => context.Heal.Press()),
-        new(Demo, "D", "", "starts the demo framework, if there is no framework yet",
+        new(HealKey.Name, "!", HealKey.Help, context => context.Heal.Press()),
+        new(Demo, "D", "starts the demo framework, if there is no framework yet",
             context => StartDemo(app, context)),
-        new("command", ": Ctrl-K Ctrl-P", "command", "runs or finds a command; finds web-1 or S2",
+        new("command", ": Ctrl-K Ctrl-P", "runs or finds a command; finds web-1 or S2",
             _ => app.Commands.OpenPalette()),
-        new(Help, "?", "help", "shows the keys", _ => app.OpenHelp()),
-        new("quit", "q Ctrl-C", "quit", "ends the run; asks while frameworks are connected",
-            _ => app.Commands.AskToQuit()),
+        new(Help, "?", "shows the keys", _ => app.OpenHelp())
+        {
+            FindRank = () => KeyRank.Always,
+        },
+        new("quit", "q Ctrl-C", "ends the run; asks while frameworks are connected",
+            _ => app.Commands.AskToQuit())
+        {
+            FindRank = () => KeyRank.Always,
+        },
     ];
 
     private static KeyBinding[] PaneKeys(ConsoleApp app) =>
     [
-        new("back", "Esc", "", "goes back: detail, filter, marks, pane, zoom", _ => app.Back()),
-        new("next-pane", "Tab", "", "opens the next pane; by default, 0 to 9 select one",
+        new("back", "Esc", "goes back: detail, filter, marks, pane, zoom", _ => app.Back()),
+        new("next-pane", "Tab", "opens the next pane; by default, 0 to 9 select one",
             _ => app.Step(1)),
-        new("zoom", "z", "", "maximizes or restores the pane",
+        new("zoom", "z", "maximizes or restores the pane",
             _ => app.Deck.IsZoomed = !app.Deck.IsZoomed),
         KeyBinding.Rare("previous-pane", "Shift-Tab", "opens the previous pane", _ => app.Step(-1)),
         KeyBinding.Rare("last-pane", "Backspace", "returns to the last pane, with its filter",
@@ -90,7 +99,7 @@ internal static class GlobalKeys
         if (context.View is { HasFramework: true })
         {
             var command = context.Hints.OfCommand("demo");
-            context.Notify($"there is a framework already; {command} starts the demo beside it");
+            context.Notify($"there is a framework already; type {command} to add the demo");
         }
         else
         {

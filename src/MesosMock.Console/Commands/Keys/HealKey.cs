@@ -1,13 +1,14 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The key that heals all. The action <c>heal</c> leaves ratios and drains, which may be
-/// the setting of a whole session. So the console names them, and the next press ends them.
-/// </summary>
+/// <summary>The key that undoes all failures. The action <c>heal</c> leaves ratios and drains,
+/// which may be the setting of a whole run. So the console names them, and the next press ends
+/// them.</summary>
 internal sealed class HealKey(ConsoleContext context)
 {
     public const string Name = "panic";
-    public const string Help = "heals all failures; pressed again, also ends ratios and drains";
+    public const string Help = "undoes all failures; pressed again, also ends ratios and drains";
 
+    private const string Done = "✓ failures undone";
     private const int NamedMax = 3;
 
     // The echo of the last action, while that is a heal that has left something; else null.
@@ -63,7 +64,7 @@ internal sealed class HealKey(ConsoleContext context)
 
         var ended = _ended;
         _ended = [];
-        return ended is [] ? echo : echo with { Effect = $"✓ healed, and ended: {List(ended)}" };
+        return ended is [] ? echo : echo with { Effect = $"{Done}, and ended: {List(ended)}" };
     }
 
     /// <summary>Keeps the echo true, since the next press ends what it names.</summary>
@@ -105,6 +106,6 @@ internal sealed class HealKey(ConsoleContext context)
     ];
 
     private string Describe(ActiveChange[] rest) => rest is []
-        ? "✓ healed"
-        : $"✓ healed; {context.KeyOf(Name, context.Everywhere)} ends the rest: {List(rest)}";
+        ? Done
+        : $"{Done}; press {context.KeyOf(Name, context.Everywhere)} again to end: {List(rest)}";
 }

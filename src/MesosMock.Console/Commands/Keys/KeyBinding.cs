@@ -1,15 +1,14 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>A key binding. Key dispatch, the key bar, the help and the manual are all generated
-/// from lists of bindings.</summary>
+/// <summary>A key binding. Key dispatch, the help and the manual are all generated from lists of
+/// bindings.</summary>
 /// <param name="Name">The binding's name in <c>[keys]</c>. Panes share a name for the same
 /// meaning.</param>
 /// <param name="Keys">The default keys, separated by spaces; may be empty.</param>
-/// <param name="Word">The label in the key bar; empty to list the binding only in the help.</param>
 /// <param name="Help">What the binding does.</param>
 /// <param name="Run">The binding's handler.</param>
 internal sealed record KeyBinding(
-    string Name, string Keys, string Word, string Help, Action<ConsoleContext> Run)
+    string Name, string Keys, string Help, Action<ConsoleContext> Run)
 {
     /// <summary>The row that the End key asks for, however long the list is.</summary>
     public const int EndOfList = int.MaxValue;
@@ -18,9 +17,9 @@ internal sealed record KeyBinding(
     /// binding.</summary>
     public Func<bool> Applies { get; init; } = () => true;
 
-    /// <summary>Finds a key bar label that replaces <see cref="Word"/> for now; null for
-    /// none.</summary>
-    public Func<string?> FindWord { get; init; } = () => null;
+    /// <summary>The label in the last line of a page; empty for none. The labels of panes are in
+    /// <see cref="KeyBar"/>.</summary>
+    public string PageLabel { get; init; } = "";
 
     public Func<KeyRank> FindRank { get; init; } = () => KeyRank.Usual;
 
@@ -50,7 +49,7 @@ internal sealed record KeyBinding(
 
     public static KeyBinding Rare(
         string name, string keys, string help, Action<ConsoleContext> run) =>
-        new(name, keys, "", help, run) { IsRare = true };
+        new(name, keys, help, run) { IsRare = true };
 
     /// <summary>The keys that move through a list.</summary>
     /// <param name="list">The list.</param>
@@ -72,7 +71,9 @@ internal sealed record KeyBinding(
 /// <summary>The order in which a pane's keys get space in the key bar.</summary>
 internal enum KeyRank
 {
+    Always,
     First,
     Usual,
     Last,
+    Hidden,
 }

@@ -30,6 +30,26 @@ internal sealed class KeyHints(ConsoleContext context)
         return key == ":" ? key + line : $"{key} {line}";
     }
 
+    /// <summary>Such as <c>Press o for its output, or . to replay the failure.</c></summary>
+    /// <param name="choices">The name of each binding, and the words after its key.</param>
+    public ToneText Offer(params (string Name, string Text)[] choices) => Instruct(
+        [.. choices.Select(one => (context.KeyOf(one.Name, context.Everywhere), one.Text))]);
+
+    /// <summary>Like <see cref="Offer"/>, with the keys as the user presses them.</summary>
+    public static ToneText Instruct(params (string Keys, string Text)[] choices)
+    {
+        var line = new TextLine();
+        foreach (var (place, (keys, text)) in choices.Index())
+        {
+            var isLast = place == choices.Length - 1;
+            var joint = isLast ? ", or " : ", ";
+            line.Add(Tone.Text, place == 0 ? "Press " : joint).Add(Tone.Key, keys)
+                .Add(Tone.Text, isLast ? $" {text}." : $" {text}");
+        }
+
+        return line.Finish();
+    }
+
     private string KeyOf(string name) => context.KeyOf(name, context.PaneBindings());
 
     private bool IsKept(string key, string name) =>

@@ -17,77 +17,70 @@ internal sealed record MainKey(
 
 internal sealed record KeyGroup(string Title, IReadOnlyList<MainKey> Keys);
 
-/// <summary>The keyboard shortcuts shown on the first screen of the help.</summary>
+/// <summary>The keys that mean the same in every pane. The help's first page has the first two
+/// groups.</summary>
 internal static class MainKeys
 {
     private const string InLists = "open a list, such as {3} or {4}";
 
-    public static readonly KeyGroup Move = new("move",
+    public static readonly KeyGroup Break = new("break",
     [
-        new("arrows", "select", []) { NameGroup = hints => hints.MoveKeys },
+        new("f", "fail or drop a task", ["force"],
+            "no task to fail here; select one in {1} or {4}"),
+        new("K", "kill an agent", ["kill"], "no agent to kill here; select one in {1} or {3}"),
+        new("c", "partition an agent", ["cut-off"],
+            "no agent to partition here; select one in {1} or {3}"),
+        new("R", "fail a ratio of the tasks", ["ratio"]),
+        new("m", "fail the master over", ["master"]),
+        new("P", "restart or pause the framework", [SchedulerKeys.Process]),
+        new("x", "more actions", ["chaos"]),
+        new("u", "undo the last action", [GlobalKeys.Undo]),
+        new("!", "undo all failures", [HealKey.Name]),
+    ]);
+
+    public static readonly KeyGroup Inspect = new("look and test",
+    [
+        new("arrows", "select a task or an agent", []) { NameGroup = hints => hints.MoveKeys },
         new("0-9", "go to a pane", []) { NameGroup = hints => hints.PaneKeys },
+        new("d", "describe what is selected", [RowKeys.Describe],
+            $"nothing to describe here; {InLists}"),
+        new("o", "show the framework's output", [SchedulerKeys.Output]),
+        new("W", "list what passed or failed", [GlobalKeys.Stories]),
+        new(".", "replay what did not pass", [SchedulerKeys.Replay]),
+        new("E", "export a failure as a test", [GlobalKeys.Export]),
+        new("Ctrl-R", "start a fresh cluster", [ResetKeys.Name]),
+        new("q", "quit", ["quit"]),
+    ]);
+
+    public static readonly KeyGroup Further = new("do more",
+    [
         new("Tab", "next pane", ["next-pane"]),
         new("Enter", "open", ["open", "detail"]),
         new("Esc", "back", ["back"]),
         new("/", "filter", ["filter"], $"nothing to filter here; {InLists}"),
         new(":", "command", ["command"]),
         new("?", "help", [GlobalKeys.Help]),
-        new("Ctrl-R", "fresh cluster", [ResetKeys.Name]),
-        new("q", "quit", ["quit"]),
-    ]);
-
-    public static readonly KeyGroup Inspect = new("look",
-    [
-        new("d", "describe", [RowKeys.Describe], $"nothing to describe here; {InLists}"),
-        new("o", "output", [SchedulerKeys.Output]),
         new("a", "all rows", ["all", "routine"],
-            "no more rows to show here; {4} has the ended tasks"),
+            "no more rows to show here; go to {4} for the ended tasks"),
         new("s", "sort or group", ["sort", "group-by"], $"nothing to sort here; {InLists}"),
         new("y", "copy the row", ["copy"], $"nothing to copy here; {InLists}"),
         new("w", "write to a file", ["write"], $"nothing to write here; {InLists}"),
         new("n", "next trouble or match", ["next-trouble", "next-match"],
-            "nothing to go to here; {1} has the agents in trouble"),
+            "nothing to go to here; look in {1} for agents in trouble"),
         new("z", "zoom", ["zoom"]),
         new("V", "what is expected", [ExpectationKeys.Name]),
-    ]);
-
-    public static readonly KeyGroup Break = new("break and mend",
-    [
-        new("f", "force a task state", ["force"],
-            "no task to force here; select one in {1} or {4}"),
-        new("c", "cut off the agent", ["cut-off"],
-            "nothing to cut off here; select a row in {1}, {2} or {3}"),
-        new("K", "kill the agent", ["kill"],
-            "no agent to kill here; select one in {1} or {3}"),
-        new("r", "rescind offers", ["rescind"],
+        new("r", "rescind an offer", ["rescind"],
             "no offer to rescind here; select one in {1} or {5}"),
-        new("R", "ratio of failures", ["ratio"]),
-        new("m", "master failover", ["master"]),
-        new("P", "framework's process", [SchedulerKeys.Process]),
-        new("x", "other actions", ["chaos"]),
         new("Space", "mark the row", ["mark"], $"nothing to mark here; {InLists}"),
-        new("u", "undo", [GlobalKeys.Undo]),
-        new("F", "what is active", [GlobalKeys.ActiveChanges]),
-        new("!", "heal all", [HealKey.Name]),
-        new("A", "do as suggested", [GlobalKeys.Suggested]),
-    ]);
-
-    public static readonly KeyGroup Stop = new("stop",
-    [
+        new("F", "active faults", [GlobalKeys.ActiveChanges]),
+        new("A", "do as the hint says", [GlobalKeys.Suggested]),
         new("b", "set a breakpoint", ["break"]),
         new(",", "pause or go on", ["pause"]),
         new(";", "step", ["step"]),
-        new(".", "play the story again", [SchedulerKeys.Replay]),
+        new("X", "play a check", [GlobalKeys.Trial]),
     ]);
 
-    public static readonly KeyGroup Keep = new("keep",
-    [
-        new("W", "stories", [GlobalKeys.Stories]),
-        new("X", "checks", [GlobalKeys.Trial]),
-        new("E", "export as a test", [GlobalKeys.Export]),
-    ]);
-
-    public static readonly IReadOnlyList<KeyGroup> Groups = [Move, Inspect, Break, Stop, Keep];
+    public static readonly IReadOnlyList<KeyGroup> Groups = [Break, Inspect, Further];
 
     /// <summary>The fallback bindings of each pane, so that every main key gives
     /// feedback.</summary>
@@ -98,7 +91,7 @@ internal static class MainKeys
             if (key.Refusal is { } reason)
             {
                 yield return new KeyBinding(
-                    key.Names[0], key.Key, "", key.Verb, context => Refuse(reason, deck, context))
+                    key.Names[0], key.Key, key.Verb, context => Refuse(reason, deck, context))
                 {
                     IsRefusal = true,
                     TakesOnlyFreeKeys = true,

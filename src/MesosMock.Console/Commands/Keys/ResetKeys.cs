@@ -5,13 +5,39 @@ internal static class ResetKeys
 {
     public const string Name = "reset-cluster";
 
-    public static readonly (string Name, string Text) Hint = (Name, "gives a fresh cluster");
+    private const int ListedMax = 3;
 
-    // Not a letter: it discards the cluster without a question, and Caps Lock turns c into C.
+    public static readonly (string Name, string Text) Hint = (Name, "for a fresh cluster");
+
+    // Not a letter: it may discard the cluster without a question, and Caps Lock turns c into C.
     public static KeyBinding Create() => new(
         Name,
         "Ctrl-R",
-        "",
         "starts a fresh cluster; the expectation and the breakpoints stay",
-        context => context.Act(ClusterActions.Reset));
+        Reset);
+
+    private static void Reset(ConsoleContext context)
+    {
+        var unsaved = context.Verdicts.Unexported;
+        if (unsaved is [])
+        {
+            context.Act(ClusterActions.Reset);
+            return;
+        }
+
+        var listed = unsaved.TakeLast(ListedMax)
+            .Select(entry => $"{CheckText.WordOf(entry.State)}: {entry.Title}");
+        var export = context.KeyOf(GlobalKeys.Export, context.Everywhere);
+        string[] lines =
+        [
+            $"This discards {Counts.Of(unsaved.Count, "failure")} that you have not exported:",
+            .. listed.Select(line => $"  {line}"),
+            $"To export a test first, press Esc and then {export}.",
+        ];
+        context.Ask(ClusterActions.Reset, accept =>
+            new Question("start a fresh cluster", string.Join('\n', lines), accept)
+            {
+                IsFinal = true,
+            });
+    }
 }

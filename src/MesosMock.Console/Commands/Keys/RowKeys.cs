@@ -9,55 +9,57 @@ namespace MesosMock.Console.Commands;
 internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, Selection?> select)
 {
     public const string Describe = "describe";
-    public const string ForceWord = "fail task";
-    public const string ForceHelp = "forces a task state: then f fails, d drops";
+    public const string ForceHelp = "fails or drops the task, or gives it another state";
     public const string UnknownTask =
-        "nothing was done: the master does not know this task until its agent re-registers";
+        "nothing was done: the master does not know this task until its agent reregisters";
 
-    /// <summary>Whether the selection is a whole group of agents.</summary>
-    public Func<bool> IsOnGroup { get; init; } = () => false;
+    /// <summary>Whether the key bar keeps its keys wherever the cursor is.</summary>
+    public bool IsOnBoard { get; init; }
+
+    private bool IsInOffers => !IsOnBoard && findKind() == TargetKind.Offer;
 
     public static KeyBinding CreateDescribe(Action<ConsoleContext> run) =>
-        new(Describe, "d", "describe", "describes the row, with its cause and findings", run)
-        {
-            FindRank = () => KeyRank.First,
-        };
+        new(Describe, "d", "describes what is selected, with the cause of its state", run);
 
     public KeyBinding[] Create() =>
     [
-        OnAgents("force", "f", ForceWord, ForceHelp, OpenStates) with
+        OnAgents("force", "f", ForceHelp, OpenStates) with
         {
             TakesOnlyFreeKeys = true,
-            FindRank = RankFor(TargetKind.Task),
+            FindRank = () => IsInOffers ? KeyRank.Last : KeyRank.Usual,
         },
-        OnRows("cut-off", "c", "cut off agent",
-            "partitions the agent for a minute; disconnects a framework", CutOff) with
+        OnRows("cut-off", "c",
+            "partitions the agent for a minute, or disconnects the framework", CutOff) with
         {
-            FindWord = () => findKind() == TargetKind.Framework
-                ? "disconnect framework"
-                : FindWordForGroup("cut off"),
-            FindRank = RankFor(TargetKind.Agent, TargetKind.Framework),
+            // The label would not be true of a framework.
+            FindRank = () => findKind() == TargetKind.Framework ? KeyRank.Hidden : KeyRank.Usual,
         },
-        OnAgents("kill", "K", "kill agent", "kills the agent, also that of a task; asks first",
-            (rows, context) => ActOnAgents("agents kill", rows, context)) with
-        {
-            FindWord = () => FindWordForGroup("kill"),
-        },
-        OnRows("rescind", "r", "rescind offers",
+        OnAgents("kill", "K", "kills the agent, or the task's agent; asks first",
+            (rows, context) => ActOnAgents("agents kill", rows, context)),
+        OnRows("rescind", "r",
             "rescinds the offer, or those of the agent or framework", Rescind) with
         {
-            FindRank = RankFor(TargetKind.Offer),
+            FindRank = () => IsInOffers ? KeyRank.First : KeyRank.Last,
         },
     ];
 
     /// <summary>Key bindings that force a task state without the menu.</summary>
     public KeyBinding[] CreateShortcuts() =>
     [
-        OnAgents("fail", "", "fail task", "fails the task; on an agent, its first running task",
+        OnAgents("fail", "", "fails the task; on an agent, its first running task",
             (rows, context) => Force("FAILED", rows, context)),
-        OnAgents("drop", "", "drop task", "drops the task: TASK_DROPPED",
+        OnAgents("drop", "", "drops the task: TASK_DROPPED",
             (rows, context) => Force("DROPPED", rows, context)),
     ];
+
+    /// <summary>The letter in the menu of states that does what a shortcut does; null for other
+    /// bindings.</summary>
+    public static char? FindStateLetter(string binding) => binding switch
+    {
+        "fail" => 'f',
+        "drop" => 'd',
+        _ => null,
+    };
 
     public static void SuggestOffer(Selection rows, ConsoleContext context)
     {
@@ -66,7 +68,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         {
             context.Suggest(new Suggestion(
                 "no offer is outstanding",
-                "rescinds the next one",
+                "rescind the next one",
                 "fault add offer.timeout --max 1 timeout=0s"));
             return;
         }
@@ -76,28 +78,21 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         var subject = rows.Group?.Name ?? $"this {owner}";
         context.Suggest(new Suggestion(
             $"{subject} has no outstanding offer",
-            $"rescinds one of {id}",
+            $"rescind one of {id}",
             $"offers rescind offer(agent={id})"));
     }
 
-    private string? FindWordForGroup(string verb) => IsOnGroup() ? $"{verb} group" : null;
-
-    /// <summary>Ranks a binding for the key bar: one that acts on the selected row itself gets
-    /// space first.</summary>
-    private Func<KeyRank> RankFor(params TargetKind?[] kinds) =>
-        () => kinds.Contains(findKind()) ? KeyRank.Usual : KeyRank.Last;
-
     private KeyBinding OnAgents(
-        string name, string key, string word, string help, Action<Selection, ConsoleContext> run) =>
-        OnRows(name, key, word, help, run) with
+        string name, string key, string help, Action<Selection, ConsoleContext> run) =>
+        OnRows(name, key, help, run) with
         {
             Applies = () => findKind() is not (null or TargetKind.Framework),
         };
 
     private KeyBinding OnRows(
-        string name, string key, string word, string help, Action<Selection, ConsoleContext> run)
+        string name, string key, string help, Action<Selection, ConsoleContext> run)
     {
-        return new KeyBinding(name, key, word, help, SelectAndRun)
+        return new KeyBinding(name, key, help, SelectAndRun)
         {
             Applies = () => findKind() is not null,
         };
@@ -143,7 +138,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
 
         // The ended task's ID may already belong to a new task on another agent.
         [var task] when task.State.IsTerminal() =>
-            $"this task has ended; {hints.Moves} move the cursor to another",
+            $"this task has ended; select another with {hints.Moves}",
         _ => null,
     };
 

@@ -7,15 +7,18 @@ internal static class SchedulerKeys
     public const string Output = "output";
     public const string Process = "scheduler";
 
+    public static readonly (string Name, string Text) ReplayHint =
+        (Replay, "to replay the failure");
+
     public static KeyBinding[] Create() =>
     [
-        new(Replay, ".", "", "plays the failed or weak story again, from a fresh start",
+        new(Replay, ".", "replays the failed or weak story on a fresh cluster",
             PlayAgain),
-        new(Output, "o", "", "shows the framework's output", ShowOutput)
+        new(Output, "o", "shows the framework's output", ShowOutput)
         {
             TakesOnlyFreeKeys = true,
         },
-        new(Process, "P", "", "restarts, kills or pauses the framework's process", OpenMenu),
+        new(Process, "P", "restarts, kills or pauses the framework's process", OpenMenu),
     ];
 
     /// <summary>A hint on what to do after a failure.</summary>
@@ -28,50 +31,47 @@ internal static class SchedulerKeys
 
         if (context.View?.Scheduler is null)
         {
-            var startOver = (ResetKeys.Name, "starts over without it");
-            return new TextLine().Add(Tone.Dim, "fix your code, and ")
-                .Add(Hint(context, (Replay, "plays this again"), startOver))
+            return new TextLine().Add(Tone.Text, "Fix your code. ")
+                .Add(context.Hints.Offer(ReplayHint, (ResetKeys.Name, "to start over")))
                 .Finish();
         }
 
-        return DemoKeys.SuggestAfterFailure(context) ?? new TextLine()
-            .Add(Tone.Key, context.KeyOf(ChooseOutputKey(context), context.Everywhere))
-            .Add(Tone.Dim, " shows its output; fix your code, and ")
-            .Add(Tone.Key, context.KeyOf(Replay, context.Everywhere))
-            .Add(Tone.Dim, " plays this again")
-            .Finish();
+        return DemoKeys.SuggestAfterFailure(context) ?? context.Hints.Offer(
+            OutputHint(context), (Replay, "to replay the failure after your fix"));
     }
 
     /// <summary>A hint for a framework that has a problem, and still has time.</summary>
-    public static ToneText HintBeforeVerdict(ConsoleContext context)
+    /// <param name="context">The console.</param>
+    /// <param name="first">The keys to offer before the usual ones.</param>
+    public static ToneText HintBeforeVerdict(
+        ConsoleContext context, params (string Name, string Text)[] first)
     {
-        List<(string, string)> keys = [];
+        List<(string, string)> keys = [.. first];
         if (context.View?.Scheduler is not null)
         {
-            keys.Add((ChooseOutputKey(context), "shows its output"));
+            keys.Add(OutputHint(context));
         }
 
         if (CanReplay(context))
         {
-            keys.Add((Replay, "plays this again"));
+            keys.Add(first is [] ? ReplayHint : (Replay, "to replay"));
         }
 
-        return Hint(context, [.. keys]);
+        return context.Hints.Offer([.. keys]);
     }
 
     /// <summary>A hint with the keyboard shortcuts for the test that <c>--console</c>
     /// runs.</summary>
     public static ToneText HintForTest(CheckRun test, ConsoleContext context)
     {
-        var steps = (GlobalKeys.Stories, "all steps");
+        var steps = (GlobalKeys.Stories, "for all steps");
         if (test.IsOver)
         {
-            var output = (ChooseOutputKey(context), "output");
-            return Hint(context, (Replay, "plays the test again"), output, steps);
+            return context.Hints.Offer((Replay, "to replay the test"), OutputHint(context), steps);
         }
 
-        var pause = context.View is { Clock.IsPaused: true } ? "goes on" : "pauses";
-        return Hint(context, ("pause", pause), ("break", "breakpoint"), (Replay, "again"), steps);
+        var pause = context.View is { Clock.IsPaused: true } ? "to go on" : "to pause";
+        return context.Hints.Offer(("pause", pause), (Replay, "to replay"), steps);
     }
 
     public static ToneText HintAtPrompt(ConsoleContext context)
@@ -84,21 +84,12 @@ internal static class SchedulerKeys
 
         string[] names = [ChooseOutputKey(context), Output];
         var keys = names.Distinct().Select(name => context.KeyOf(name, context.Everywhere));
-        return new TextLine().Add(Tone.Key, string.Join(' ', keys))
-            .Add(Tone.Dim, " types a command for the debugger, such as c to go on")
-            .Finish();
+        return KeyHints.Instruct(
+            (string.Join(' ', keys), "to type a command for the debugger, such as c to go on"));
     }
 
-    public static ToneText Hint(ConsoleContext context, params (string Name, string Text)[] keys)
-    {
-        var line = new TextLine();
-        foreach (var (name, text) in keys)
-        {
-            line.Add(Tone.Key, context.KeyOf(name, context.Everywhere)).Add(Tone.Dim, $" {text}  ");
-        }
-
-        return line.Finish();
-    }
+    public static (string Name, string Text) OutputHint(ConsoleContext context) =>
+        (ChooseOutputKey(context), "for its output");
 
     /// <summary>The binding that shows the framework's output. On a real task, the usual key shows
     /// that task's output.</summary>
@@ -142,13 +133,13 @@ internal static class SchedulerKeys
         if (context.View is { } view && context.Checks.Test is null && HasOnlyGoodStories(view))
         {
             var detail = "No story has failed. A fresh cluster replaces this one.";
-            context.Open(new Question("play all actions again", detail, Play));
+            context.Open(new Question("replay all actions", detail, Play));
             return;
         }
 
         if (context.View is { Origin.Resets: > 0, Stories: [], Played: null, Scheduler: null })
         {
-            var detail = "The reset has dropped the stories, so there is no failure to play again.";
+            var detail = "The reset has discarded the stories, so there is no failure to replay.";
             context.Open(new Question("test only the framework's start", detail, Play));
             return;
         }
@@ -169,7 +160,6 @@ internal static class SchedulerKeys
             return;
         }
 
-        var bugs = DemoKeys.EntriesOf(context);
-        context.Open(ChaosMenus.ForNoun(SchedulerActions.Noun, context, bugs));
+        context.Open(ChaosMenus.ForProcess(DemoKeys.EntriesOf(context), context));
     }
 }

@@ -5,7 +5,7 @@ namespace MesosMock.Console.Commands;
 /// <summary>Finds the key that ends what a story's verdict waits for.</summary>
 internal static class WaitKeys
 {
-    /// <summary>Such as <c>, u brings it back now</c>.</summary>
+    /// <summary>Such as <c>; press u to end it</c>.</summary>
     /// <returns>Null if the story waits for nothing that a key would end.</returns>
     public static ToneText? Suggest(ActionStory story, ConsoleContext context)
     {
@@ -30,22 +30,29 @@ internal static class WaitKeys
         }
 
         var isOfRatio = wait.Change == ActiveChangeKind.Ratio && story.VerdictSoFar is not null;
-        var effect = isOfRatio ? "ends the ratio" : $"{EffectOn(wait)} now";
-        if (context.UndoableAction == story.Sequence)
+        var isLastAction = context.UndoableAction == story.Sequence;
+        if (!isLastAction && !view.ActiveChanges.Any(change => change.Kind == wait.Change))
         {
-            return Hint(context.FindKey(GlobalKeys.Undo, context.Everywhere), effect);
+            return null;
         }
 
-        return view.ActiveChanges.Any(change => change.Kind == wait.Change)
-            ? Hint(context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere), effect)
-            : null;
+        var name = isLastAction ? GlobalKeys.Undo : GlobalKeys.ActiveChanges;
+        var key = context.FindKey(name, context.Everywhere);
+        if (wait.ReturningAgents > 0 && key is not null)
+        {
+            // The line ends with the countdown to that return.
+            return new TextLine().Add(Tone.Dim, ", or now if you press ").Add(Tone.Key, key)
+                .Finish();
+        }
+
+        return Hint(key, isOfRatio ? "end the ratio" : "end it");
     }
 
     private static string EffectOn(StoryWait wait) => wait.ReturningAgents switch
     {
-        0 => "ends it",
-        1 => "brings it back",
-        _ => "brings them back",
+        0 => "end it",
+        1 => "bring it back",
+        _ => "bring them back",
     };
 
     private static ToneText? SuggestForDoubt(Doubt? doubt, ClusterView view, ConsoleContext context)
@@ -58,15 +65,14 @@ internal static class WaitKeys
             return null;
         }
 
-        var key = view.ActiveChanges.Any(change => change.EndLine == line)
-            ? context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere)
-            : context.Hints.OfCommand(line);
-        return Hint(key, "ends that");
+        return view.ActiveChanges.Any(change => change.EndLine == line)
+            ? Hint(context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere), "end that")
+            : Hint(context.Hints.OfCommand(line), "end that", verb: "type");
     }
 
-    private static ToneText? Hint(string? key, string effect)
+    private static ToneText? Hint(string? key, string effect, string verb = "press")
     {
-        var line = new TextLine().Add(Tone.Dim, ", ").Add(Tone.Key, key);
-        return key is null ? null : line.Add(Tone.Dim, $" {effect}").Finish();
+        var line = new TextLine().Add(Tone.Dim, $"; {verb} ").Add(Tone.Key, key);
+        return key is null ? null : line.Add(Tone.Dim, $" to {effect}").Finish();
     }
 }

@@ -5,7 +5,7 @@ namespace MesosMock.Console.Commands;
 internal static class TableNote
 {
     /// <summary>Why the oldest rows are missing.</summary>
-    public const string OlderDropped = "older ones were dropped";
+    public const string OlderGone = "older ones are not kept";
 
     // The minimum width at which a list's note mentions missing rows.
     private const int NoteRoomMin = 60;
@@ -20,17 +20,16 @@ internal static class TableNote
         string absent,
         bool isPaused,
         bool isFollowing,
-        long newer)
+        long newer,
+        string total)
     {
         var count = model.IsKeeping ? model.Count - 1 : model.Count;
-        if (count == model.Total)
+        if (count != model.Total)
         {
-            line.AddCount(model.Total);
+            line.AddCount(count).Add(" of ");
         }
-        else
-        {
-            line.AddCount(count).Add(" of ").AddCount(model.Total);
-        }
+
+        line.Add(total);
 
         if (model.IsKeeping)
         {
@@ -44,7 +43,7 @@ internal static class TableNote
 
         if (model.Marks > 0)
         {
-            line.Add(" · marks ").AddCount(model.Marks);
+            line.Add(" · ").AddCount(model.Marks).Add(" marked");
         }
 
         var state = DescribeState(isPaused, isFollowing, newer);

@@ -45,7 +45,15 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     {
         FindNewest = FindNewest,
         FindProblemTone = ProblemToneOf,
+        UsualOrder = UsualOrder,
     };
+
+    /// <summary>What the frame calls a row.</summary>
+    protected virtual string RowNoun => Noun;
+
+    /// <summary>The order of the rows until the user sorts them; null for that of the snapshot.
+    /// </summary>
+    protected virtual Comparison<TRow>? UsualOrder => null;
 
     /// <summary>Describes rows that are missing in the list; empty if there are none.</summary>
     protected virtual string MissingRows => "";
@@ -57,12 +65,9 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     /// <summary>The placeholder shown if no row of the list matches the search text.</summary>
     protected virtual Placeholder NoMatchText =>
-        new("nothing matches the filter", $"{FindKey("back")} clears it");
+        new("nothing matches the filter", $"press {FindKey("back")} to clear it");
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
-
-    // The key bar shows the key for marking rows only in lists whose rows an action can target.
-    private string MarkWord => Targets is null ? "" : $"mark {Noun}";
 
     private string Noun => Targets is { } kind ? ChaosMenus.NounOf(kind) : "";
 
@@ -98,7 +103,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     public override void WriteNote(TextLine line)
     {
         var newer = _isPaused ? Newer : 0;
-        TableNote.Write(line, Model, MissingRows, _isPaused, IsFollowing, newer);
+        TableNote.Write(line, Model, MissingRows, _isPaused, IsFollowing, newer, CountRows());
     }
 
     public override void WriteDetailTitle(TextLine line)
@@ -168,7 +173,16 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             Number = number,
         };
 
-    /// <summary>The rows of a snapshot in their default order.</summary>
+    /// <summary>The number of all rows with its noun.</summary>
+    protected virtual string CountRows() =>
+        Model.Total switch
+        {
+            0 => $"no {RowNoun}s",
+            1 => $"1 {RowNoun}",
+            var count => $"{count:N0} {RowNoun}s",
+        };
+
+    /// <summary>The rows of a snapshot.</summary>
     protected abstract IReadOnlyList<TRow> RowsOf(ClusterView view);
 
     protected abstract string IdOf(TRow row);
@@ -319,17 +333,16 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     }
 
     private KeyBinding CreateMenuBinding() =>
-        new("chaos", "x", "more", "opens the menu of actions", OpenMenu)
+        new("chaos", "x", "opens the menu of actions", OpenMenu)
         {
             TakesOnlyFreeKeys = Targets is null,
-            FindRank = () => KeyRank.First,
         };
 
     private void OpenMenu(ConsoleContext context)
     {
         if (Targets is not { } kind)
         {
-            ListMenu.Open(this, context);
+            ListMenu.Open(this, context, ChaosMenus.FailoverEntryOf(context));
         }
         else if (!RefusesAction(context))
         {
@@ -354,20 +367,20 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private KeyBinding[] CreateListBindings() =>
     [
-        new("filter", "/", "filter", "filters the rows: words, !word, column:word",
+        new("filter", "/", "filters the rows: words, !word, column:word",
             context => context.IsFiltering = true),
         RowKeys.CreateDescribe(OnRow(Describe)),
-        new("mark", "Space", MarkWord, "marks the row", OnRow((_, _) => ToggleMarkAndMoveDown())),
+        new("mark", "Space", "marks the row", OnRow((_, _) => ToggleMarkAndMoveDown())),
         KeyBinding.InMenu("mark-all", "*", '*', "marks all rows that are shown",
             _ => Model.MarkShown()),
-        new("sort", "s", "", "sorts by the next column", _ => SortByNextColumn()),
+        new("sort", "s", "sorts by the next column", _ => SortByNextColumn()),
         KeyBinding.InMenu("detail", "Enter", 'd', "enlarges or shrinks the detail view",
             _ => IsDetailed = !IsDetailed),
         KeyBinding.InMenu("freeze", "p", 'p', "pauses the list, not the cluster",
             _ => _isPaused = !_isPaused),
-        new("write", "w", "", "writes the shown or marked rows to a file: .csv or .jsonl",
+        new("write", "w", "writes the shown or marked rows to a file: .csv or .jsonl",
             OnRow((_, context) => OpenFileForm(context))),
-        new("copy", "y", "", "copies the row, in a format that you choose",
+        new("copy", "y", "copies the row, in a format that you choose",
             OnRow((_, context) => OpenCopyMenu(context))),
     ];
 
@@ -427,7 +440,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         var entries = Enumerable.Range(0, Columns.Count)
             .Select(place => CreateColumnEntry(place, context));
         context.Open(
-            new Menu("columns", "letters show and hide columns, if there is room", [.. entries])
+            new Menu("columns", "Press a letter to show or hide a column.", [.. entries])
             {
                 First = selected,
             });

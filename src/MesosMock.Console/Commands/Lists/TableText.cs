@@ -60,7 +60,7 @@ internal sealed partial class TableText<TRow>(
                 };
                 if (text is null)
                 {
-                    context.Refuse($"write {path}", "unknown file type; use .csv or .jsonl");
+                    context.Refuse("unknown file type; use .csv or .jsonl");
                     return;
                 }
 
@@ -81,7 +81,8 @@ internal sealed partial class TableText<TRow>(
         var line = new TextLine();
         return string.Join(separator, columns.Select(column =>
         {
-            column.Write(row, line.Clear());
+            var shown = column.SearchesShown ? column.WriteShown : null;
+            (shown ?? column.Write)(row, line.Clear());
             var text = ThemeMarks.ToPlain(line.ToString());
             return escape is null ? text : escape(text);
         }));

@@ -30,6 +30,14 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
             picture.Put(inner.X, bottom, inner.Width, text, RowLook.Alarm);
         }
 
+        var back = agent.MayHaveOffers ? "" : ActiveChangeText.ReturnOf(agent.View, view.Now);
+        if (back.Length > 0)
+        {
+            bottom--;
+            var tone = ActiveChangeText.ToneOf(agent.View.Condition);
+            picture.Put(inner.X, inner.Bottom - 1, inner.Width, ToneText.Of(tone, $" {back}"));
+        }
+
         DrawTasks(agent, inner with { Y = top, Height = bottom - top }, card);
         if (agent.MayHaveOffers)
         {
@@ -108,9 +116,7 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
         var condition = agent.Condition;
         if (condition != AgentCondition.Well)
         {
-            var name = AgentConditions.WordOf(condition).ToUpperInvariant();
-            var countdown = ActiveChangeText.Countdown(agent.ReturnsAt, view.Now);
-            var state = $"{name} {countdown}".TrimEnd();
+            var state = AgentConditions.WordOf(condition).ToUpperInvariant();
             var withSign = $"{ActiveChangeText.SignOf(condition)} {state}";
             var words = withSign.Length <= inner.Width ? withSign : state;
             var endColumn = (inner.Width + words.Length) / 2;

@@ -7,8 +7,8 @@ namespace MesosMock.Console.Panes;
 internal sealed class AgentCells(BoardLayout layout, ClusterView view)
 {
     public const string Legend =
-        $"▃▅▇ use of CPUs  · no task  {ThemeMarks.Lost} trouble of a task  "
-        + $"{ThemeMarks.Unreachable} cut off  {ThemeMarks.Failed} dead";
+        $"▃▅▇ CPUs in use  · no task  {ThemeMarks.Lost} task in trouble  "
+        + $"{ThemeMarks.Unreachable} partitioned  {ThemeMarks.Failed} killed";
 
     private const string ColumnMark = "▲";
     private const int TotalsWidthMin = 24;

@@ -137,10 +137,10 @@ internal sealed class AgentLine(
     {
         var sign = ActiveChangeText.SignOf(Condition);
         var word = AgentConditions.WordOf(Condition);
-        var countdown = ActiveChangeText.Countdown(agent.View.ReturnsAt, view.Now);
-        string[] texts = countdown.Length == 0
+        var back = ActiveChangeText.ReturnOf(agent.View, view.Now);
+        string[] texts = back.Length == 0
             ? [$"{sign} {word}"]
-            : [$"{sign} {word} {countdown}", $"{sign} {countdown}"];
+            : [$"{sign} {word}, {back}", $"{sign} {word}"];
         return Array.Find(texts, text => text.Length <= room) ?? sign;
     }
 

@@ -74,7 +74,7 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
     private void DrawCursorLine(ToneText? hint)
     {
         var area = new Rectangle(0, layout.Area.Bottom, picture.Size.Width - 1, 1);
-        if (hint is not null && hint.Columns < area.Width / 3)
+        if (hint is not null && hint.Columns <= area.Width / 3)
         {
             area.Width -= hint.Columns + 1;
             picture.Put(area.Right + 1, area.Y, hint.Columns, hint);

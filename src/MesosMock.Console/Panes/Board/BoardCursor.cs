@@ -28,7 +28,9 @@ internal sealed class BoardCursor(BoardAgents agents)
     /// board shows that.</summary>
     public void Update(ClusterView view, BoardScope scope)
     {
-        if (!_hasUserChosen)
+        // A new master learns of the tasks agent by agent, so its oldest task keeps changing.
+        var isAmidFailover = Task is not null && view.AwaitedAgents.Count > 0;
+        if (!_hasUserChosen && !isAmidFailover)
         {
             Set(default);
             if (FindFirstTask(view) is { } oldest && agents.Find(oldest.AgentId) is { } place)

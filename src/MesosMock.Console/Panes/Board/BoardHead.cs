@@ -7,6 +7,7 @@ namespace MesosMock.Console.Panes;
 internal sealed class BoardHead(ConsoleSources sources)
 {
     private const int RowsMin = 2;
+    private const string TrendLabel = "history ";
 
     // The lines of the frameworks take at most this part of the board.
     private const int BoardPart = 3;
@@ -55,8 +56,7 @@ internal sealed class BoardHead(ConsoleSources sources)
             var room = line.Draw(picture, y, nameWidth, hasJobsRow, limitsKey);
             if (!room.IsEmpty && line.Health is { } health && trendOf(health) is { } trend)
             {
-                var sparkline = TrendChart.Sparkline(trend, room.Width, sources.Theme.Symbols);
-                picture.Put(room.X, room.Y, room.Width, sparkline);
+                DrawSparkline(picture, trend, room);
             }
 
             y += hasJobsRow ? 2 : 1;
@@ -74,6 +74,20 @@ internal sealed class BoardHead(ConsoleSources sources)
         if (view.Master.All.Count > 1)
         {
             DrawMasters(picture, view, rows);
+        }
+    }
+
+    /// <summary>The label stands right before the first sample.</summary>
+    private void DrawSparkline(BoardPicture picture, Trend trend, Rectangle room)
+    {
+        var width = room.Width - TrendLabel.Length;
+        var sparkline = TrendChart.Sparkline(trend, width, sources.Theme.Symbols);
+        var blanks = sparkline.Text.Length - sparkline.Text.TrimStart().Length;
+        if (blanks < width)
+        {
+            var line = new TextLine().Add(Tone.Dim, new string(' ', blanks)).Add(TrendLabel)
+                .Add(sparkline.Change(text => text.TrimStart(' ')));
+            picture.Put(room.X, room.Y, room.Width, line.Finish());
         }
     }
 
@@ -101,7 +115,8 @@ internal sealed class BoardHead(ConsoleSources sources)
         var states = hidden.Where(line => line.Health is not null).CountBy(line => line.State);
         foreach (var (state, count) in states.OrderByDescending(pair => pair.Key))
         {
-            text.Add(HealthLook.ToneOf(state), $"  {HealthLook.SignOf(state)} {count:N0}");
+            text.Add(HealthLook.ToneOf(state), $"  {HealthLook.SignOf(state)} {count:N0} ")
+                .Add(TextTypes.WordOf(state));
         }
 
         var row = new Rectangle(0, y, picture.Size.Width, 1);
@@ -122,7 +137,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         var tasks = count == 1 ? "1 task runs" : $"{count:N0} tasks run";
         var names = SafeText.Of(string.Join(", ", view.UnknownFrameworks.Take(3)));
         var owners = names.Length > 0 ? $" ({names})" : "";
-        return $"{tasks} on, unknown to the master{owners}";
+        return $"{tasks}, unknown to the master{owners}";
     }
 
     private static void DrawMasters(BoardPicture picture, ClusterView view, int y)

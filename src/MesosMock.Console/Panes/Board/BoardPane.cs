@@ -25,6 +25,7 @@ internal sealed class BoardPane : Pane
     private BoardCursor _cursor;
     private ClusterView? _view;
     private string _troubleKey = "";
+    private string _openKey = "";
     private string? _limitsKey;
     private AgentCells? _cells;
     private Trend? _charted;
@@ -82,7 +83,7 @@ internal sealed class BoardPane : Pane
 
     private RowKeys Keys => field ??= new(() => Picture.Selected is null ? null : Targets, Choose)
     {
-        IsOnGroup = () => Cursor.Kind == BoardKind.Group,
+        IsOnBoard = true,
     };
 
     /// <summary>The group whose label is under the cursor; null for none.</summary>
@@ -109,6 +110,7 @@ internal sealed class BoardPane : Pane
     {
         // Finding a key may need the picture, so it cannot be done while the picture is drawn.
         _troubleKey = FindKey(NextTrouble);
+        _openKey = FindKey("open");
         _limitsKey = MayAct() ? FindKey(GlobalKeys.Suggested) : null;
 
         // A remote mock may have restarted, and may use the same ids again.
@@ -170,23 +172,26 @@ internal sealed class BoardPane : Pane
             {
                 line.Add($" · trouble on {Counts.Of(outside, "other agent")}");
             }
+
+            line.Add($" · press {FindKey("back")} to go back");
         }
         else
         {
             var offers = view.Frameworks.Sum(framework => framework.Offers.Count);
-            line.Add(Counts.Of(_agents.PresentCount, "agent")).Add(" · ");
-            line.AddCount(BoardHead.CountRunning(view)).Add(" running · ");
-            line.Add(Counts.Of(offers, "offer"));
+            var running = BoardHead.CountRunning(view);
+            line.Add(Counts.Of(_agents.PresentCount, "agent"));
+            line.Add(running > 0 ? $" · {Counts.Of(running, "task")} running" : "");
+            line.Add(offers > 0 ? $" · {Counts.Of(offers, "offer")}" : "");
         }
 
         if (layout.GroupKey is { } key)
         {
-            line.Add($" · by {key}");
+            line.Add($" · grouped by {key}");
         }
 
-        if (layout.AgentsPerCell > 1)
+        if (layout.Size == AgentSize.Cell)
         {
-            line.Add($" · {layout.AgentsPerCell} in a cell");
+            line.Add($" · {Counts.Of(layout.AgentsPerCell, "agent")} per symbol");
         }
     }
 
@@ -230,38 +235,20 @@ internal sealed class BoardPane : Pane
         .. Keys.Create(),
         OutputPage.KeyFor(() => SelectedTask),
         _ratios.CreateFailureBinding(),
-        new("chaos", "x", "more", "opens the menu of actions", OpenMenu)
-        {
-            FindRank = () => KeyRank.First,
-        },
-        new("group-by", "s", "", "groups the agents by the next attribute, by state, or not at all",
-            _ => GroupByNext())
-        {
-            FindWord = () => Layout.Groups.Any() || _scope.HasUsualGroups ? "group agents" : null,
-            FindRank = () => KeyRank.Last,
-        },
+        new("chaos", "x", "opens the menu of actions", OpenMenu),
+        new("group-by", "s", "groups the agents by the next attribute, by state, or not at all",
+            _ => GroupByNext()),
         RowKeys.CreateDescribe(Describe),
-        new("filter", "/", "", "opens the list of what is selected, to filter it", FilterList)
+        new("filter", "/", "filters the list of agents, tasks or offers", FilterList)
         {
             TakesOnlyFreeKeys = true,
         },
-        new("open", "Enter", "",
-            "opens a group, a tile or a list; explains a state", Open)
-        {
-            FindWord = FindWordOfEnter,
-            FindRank = () => KeyRank.First,
-        },
-        ExpectationKeys.Create() with
-        {
-            Word = "expectation",
-            Applies = () => Cursor.Kind is BoardKind.Framework or BoardKind.Jobs,
-        },
-        new("back", "Esc", "back", "leaves the opened group", _ => CloseGroup())
+        new("open", "Enter", "zooms in on what is selected, or explains its state", Open),
+        new("back", "Esc", "zooms out again", _ => CloseGroup())
         {
             Applies = () => _scope.IsInGroup,
-            FindRank = () => KeyRank.First,
         },
-        new(NextTrouble, "n", "", "goes to the next agent or task in trouble", GoToNextTrouble)
+        new(NextTrouble, "n", "goes to the next agent or task in trouble", GoToNextTrouble)
         {
             LeavesKeyFree = true,
         },
@@ -319,9 +306,7 @@ internal sealed class BoardPane : Pane
             new TrendChart(charted, layout.Chart).Draw(picture, _trends.Marks);
         }
 
-        var hint = new TextLine().Add(Tone.Key, _troubleKey).Add(Tone.Dim, " next trouble");
-        var hasTrouble = _agents.Troubled.Count > 0;
-        new BoardBody(picture, view, layout).Draw(hasTrouble ? hint.Finish() : null);
+        new BoardBody(picture, view, layout).Draw(FindHint(layout));
         if (layout.Size == AgentSize.Cell)
         {
             if (_cells is null || !_cells.IsFor(layout, view))
@@ -333,6 +318,27 @@ internal sealed class BoardPane : Pane
         }
 
         return picture;
+    }
+
+    /// <summary>The hint beside the line about the cursor; null for none.</summary>
+    private ToneText? FindHint(BoardLayout layout)
+    {
+        if (_agents.Troubled.Count > 0)
+        {
+            return HintOf(_troubleKey, "to find trouble");
+        }
+
+        var isOnCell = Cursor.Agent is not null && layout.Size == AgentSize.Cell;
+        if (isOnCell || Cursor.Kind == BoardKind.Group)
+        {
+            return HintOf(_openKey, "to zoom in");
+        }
+
+        var isOnTile = Cursor.Kind == BoardKind.Agent && layout.Size == AgentSize.Tile;
+        return isOnTile && Cursor.Agent?.Tasks.Count > 0 ? HintOf(_openKey, "for its tasks") : null;
+
+        static ToneText HintOf(string key, string text) => new TextLine()
+            .Add(Tone.Dim, "press ").Add(Tone.Key, key).Add(Tone.Dim, $" {text}").Finish();
     }
 
     /// <summary>The history of the framework under the cursor, also by one of its tasks. On an
@@ -474,17 +480,6 @@ internal sealed class BoardPane : Pane
 
         return SelectedGroup;
     }
-
-    private string? FindWordOfEnter() => Cursor.Kind switch
-    {
-        BoardKind.Jobs => "list jobs",
-        BoardKind.MoreTasks => "list tasks",
-        BoardKind.Offers => null,
-        BoardKind.Group => "open",
-        BoardKind.Agent when Picture.FindInsideTile() is { } inside =>
-            inside.Target.Kind == BoardKind.Offers ? "offers" : "tasks",
-        _ => Cursor.Agent is not null && Layout.Size == AgentSize.Cell ? "open" : null,
-    };
 
     private void OpenGroup(BoardGroup group)
     {

@@ -13,10 +13,6 @@ internal sealed class BoardScope(BoardAgents all)
     /// <summary>The layout that <see cref="Arrange"/> has returned last.</summary>
     public BoardLayout Layout { get; private set; } = new(AgentSize.Card, [], Rectangle.Empty);
 
-    /// <summary>Whether an attribute divides the agents, whether or not the layout shows that.
-    /// </summary>
-    public bool HasUsualGroups { get; private set; }
-
     public bool IsInGroup => _levels.Count > 1;
 
     /// <summary>The group that fills the layout; null if that has all agents.</summary>
@@ -34,7 +30,6 @@ internal sealed class BoardScope(BoardAgents all)
         var agents = FindAgents();
         var level = _levels[^1];
         var usual = new Grouping(BoardGroups.FindUsualKey(agents), IsRequested: false);
-        HasUsualGroups = usual.Key is not null;
         _arrangedFor = (all.All, room, level);
         _shown = [.. agents];
         Opened = level.Opened is { } group ? group with { Agents = agents } : null;

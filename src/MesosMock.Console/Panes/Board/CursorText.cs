@@ -50,7 +50,7 @@ internal sealed class CursorText(ClusterView view)
         foreach (var (condition, count) in conditions)
         {
             var word = AgentConditions.WordOf(condition);
-            AddFact(ActiveChangeText.ToneOf(condition), $"{count:N0} {word}");
+            AddFact(ActiveChangeText.ToneOf(condition), $"{Counts.Of(count, "agent")} {word}");
         }
 
         return _line.Finish();
@@ -108,10 +108,10 @@ internal sealed class CursorText(ClusterView view)
         }
         else
         {
-            var countdown = ActiveChangeText.Countdown(agent.ReturnsAt, view.Now);
-            var back = countdown.Length > 0 ? $", back in {countdown}" : "";
+            var back = ActiveChangeText.ReturnOf(agent, view.Now);
             var word = AgentConditions.WordOf(agent.Condition);
-            AddFact(ActiveChangeText.ToneOf(agent.Condition), word + back);
+            AddFact(ActiveChangeText.ToneOf(agent.Condition), word);
+            AddFact(Tone.Text, back);
         }
 
         AddFact(Tone.Dim, AgentFacts.AttributesOf(agent));

@@ -12,12 +12,13 @@ namespace MesosMock.Console.Panes;
 internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView view)
 {
     private const string Gap = "  ";
+    private const string TurnLimitsOff = "to turn the time limits off";
     private const int NameWidthMax = 25;
 
     // The cursor's column, the sign and a space stand before the name.
     private const int BeforeName = 3;
-    private const int TrendWidthMin = 10;
-    private const int TrendWidthMax = 30;
+    private const int TrendWidthMin = 16;
+    private const int TrendWidthMax = 38;
 
     /// <summary>Null for a framework that the mock does not judge, such as one of its background,
     /// and from an older mock.</summary>
@@ -183,13 +184,13 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         var count = ToneText.Of(HealthLook.ToneOf(health.State), HealthText.CountOf(health));
         var none = ToneText.Of(Tone.Text, "");
         var question = HealthText.QuestionOf(health);
-        var shortQuestion = health.IsProcessStopped ? question : "; debugger?";
+        var shortEffect = health.IsProcessStopped ? "for no time limit" : "if so";
         ToneText[] longestFirst =
         [
-            Join(usual, question, HealthText.TurnsLimitsOff),
-            Join(count, question, HealthText.TurnsLimitsOff),
-            Join(none, question, HealthText.TurnsLimitsOff),
-            Join(none, shortQuestion, "turns limits off"),
+            Join(usual, question, TurnLimitsOff),
+            Join(count, question, TurnLimitsOff),
+            Join(none, question, TurnLimitsOff),
+            Join(none, question, shortEffect),
         ];
         return longestFirst.FirstOrDefault(
             text => text.Columns <= room, longestFirst[^1]);
@@ -200,7 +201,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             var line = new TextLine().Add(before).Add(Tone.Changing, gap + silence);
             if (key is not null)
             {
-                line.Add($"{asked} ").Add(Tone.Key, key).Add(Tone.Changing, $" {effect}");
+                line.Add($"{asked} press ").Add(Tone.Key, key).Add(Tone.Changing, $" {effect}");
             }
 
             return line.Finish();
@@ -209,7 +210,8 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
 
     private ToneText DescribeUnjudged() => view.FindFramework(id) switch
     {
-        { IsConnected: true } known => ToneText.Of(Tone.Dim, $"{known.RunningTasks:N0} running"),
+        { IsConnected: true } known =>
+            ToneText.Of(Tone.Dim, $"{Counts.Of(known.RunningTasks, "task")} running"),
         { UnregisteredAt: null } => ToneText.Of(Tone.Failed, "not subscribed"),
         _ => ToneText.Of(Tone.Away, "removed"),
     };

@@ -184,15 +184,17 @@ internal sealed class TrendChart
         var line = new TextLine().Add(Tone.Title, name);
         if (_trend.IsOfJobs)
         {
-            line.Add(Tone.Running, " ▆").Add(Tone.Dim, $" finished in {_columnSeconds} s");
+            line.Add(Tone.Running, " ▆").Add(Tone.Dim, $" jobs finished per {_columnSeconds} s");
         }
         else
         {
-            line.Add(Tone.Running, " ━").Add(Tone.Dim, " running ╌ expected");
+            const string Whole = " ━ services running ╌ expected";
+            var noun = line.Columns + Whole.Length <= _area.Width ? " services" : "";
+            line.Add(Tone.Running, " ━").Add(Tone.Dim, $"{noun} running ╌ expected");
         }
 
         var total = _columns.Sum(sample => sample?.Failed ?? 0);
-        var failed = $" {total:N0} failed";
+        var failed = total == 1 ? " 1 task hit" : $" {total:N0} tasks hit";
         if (total > 0 && line.Columns + " ▆".Length + failed.Length <= _area.Width)
         {
             line.Add(Tone.Failed, " ▆").Add(Tone.Dim, failed);

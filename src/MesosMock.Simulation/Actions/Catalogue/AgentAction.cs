@@ -6,6 +6,9 @@ internal sealed class AgentAction(ActionInfo info)
     : TargetedAction<Agent>(
         info with { Targets = TargetKind.Agent }, agent => agent.Id.Value, NameOf)
 {
+    public const string IsDead = "is dead already";
+    public const string IsAway = "is away";
+
     public const string ReturnAfter = "return-after";
     private const string Grace = "grace";
     private const string MarkGone = "mark-gone";
@@ -22,7 +25,7 @@ internal sealed class AgentAction(ActionInfo info)
             + "after the detection time, and it never returns by itself.")
         {
             Role = ActionRole.AgentFailure,
-            UndoWarning = key => $"A killed agent stays down until {key} restarts it.",
+            UndoWarning = key => $"A killed agent stays down until you press {key} to undo this.",
             Parameters = [AgentParameters.Detect],
             Danger = Danger.Final,
             Undo = UndoKind.Healing,
@@ -31,7 +34,7 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             Refuse = (agent, _) => agent.Outage?.Kind == AgentOutageKind.Killed
-                ? $"agent {NameOf(agent)} is dead already"
+                ? $"agent {NameOf(agent)} {IsDead}"
                 : RefuseEnded(agent),
             Forecast = ForecastKill,
             Describe = (agents, _) => $"killed; {Affected(agents)}",
@@ -44,7 +47,7 @@ internal sealed class AgentAction(ActionInfo info)
         new(new ActionInfo(
             "agents partition",
             "partition agent…",
-            "Drops the agent's packets. The master marks it unreachable when it misses its pings. "
+            "Loses the agent's packets. The master marks it unreachable when it misses its pings. "
             + "Later the agent returns with its tasks.")
         {
             Role = ActionRole.AgentFailure,
@@ -286,13 +289,16 @@ internal sealed class AgentAction(ActionInfo info)
 
     public static readonly AgentAction Heal = new(new ActionInfo(
         "agents heal",
-        "heal agent",
-        "Brings the agent back with its id and tasks, and heals the faults that affect no other "
+        "undo agent's failures",
+        "Brings the agent back with its id and tasks, and ends the faults that affect no other "
         + "agent. It also ends the window of agents maintenance.")
     {
         Role = ActionRole.Repair,
         Danger = Danger.None,
         Key = 'h',
+        Keywords = "heal, repair, bring back",
+        StoryTitle = (targets, _) => $"undo the failures of {targets}",
+        ShownWord = (" healed", ": failures undone"),
     })
     {
         Refuse = RefuseHeal,

@@ -22,7 +22,7 @@ internal static class ClusterActions
 
     public static readonly PlainAction FailOverMaster = new(new ActionInfo(
         "master failover",
-        "fail master over",
+        "master failover",
         "Fails the master over: streams break, offers become invalid, and agents reregister with "
         + "the new master one by one.")
     {
@@ -229,7 +229,11 @@ internal static class ClusterActions
         var outcome = context.Simulator.Actions.Run(line, context.Sequence);
         var who = candidates.Length > 0 ? $"master {next ?? candidates[0]}" : "another master";
         return outcome.Refusal is null
-            ? outcome with { Effect = $"{who} leads in {gap}" }
+            ? outcome with
+            {
+                Effect = $"{who} leads in {gap}",
+                ShownEffect = $"no master for {gap}, then {who} leads",
+            }
             : outcome;
     }
 

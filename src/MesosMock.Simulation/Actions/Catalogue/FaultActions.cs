@@ -3,6 +3,7 @@ namespace MesosMock.Simulation.Actions;
 internal sealed class FaultAction(string name, ActionRole role, string title, string help)
     : ClusterAction
 {
+    public const string Heal = "fault heal";
     private const string Number = "n";
 
     public static readonly FaultAction[] All =
@@ -34,7 +35,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
                     ? $"fired on {Counts.Of(targetCount, "target")}"
                     : "fires at its next opportunity";
             },
-            UndoneBy = "fault heal",
+            UndoneBy = Heal,
         },
         new(
             "fault disarm",
@@ -51,9 +52,9 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             UndoneBy = "fault arm",
         },
         new(
-            "fault heal",
+            Heal,
             ActionRole.Repair,
-            "heal fault",
+            "undo fault",
             "Stops the rule, and undoes its effects as far as possible.")
         {
             Act = rule =>
@@ -65,7 +66,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     ];
 
     public static readonly PlainAction List = new(new ActionInfo(
-        "fault list", "list faults", "Lists the rules that are neither healed nor expired.")
+        "fault list", "list faults", "Lists the rules that are neither undone nor expired.")
     {
         Role = ActionRole.Query,
         Danger = Danger.None,
@@ -87,6 +88,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         Role = role,
         Parameters = [Required(Number, ParameterType.Integer, "the rule's number")],
         Undo = UndoKind.Healing,
+        ShownWord = name == Heal ? (" healed", " undone") : null,
         DescribeIgnored = context => role == ActionRole.Failure && IsSwitchedOff(context)
             ? "the rule has no effect with probability=0"
             : null,
@@ -211,7 +213,7 @@ internal sealed class FaultShortcut(
         [
             .. info.Parameters,
             .. own,
-            new(For, ParameterType.Duration, "time until the rule heals by itself"),
+            new(For, ParameterType.Duration, "time until the rule ends by itself"),
             new(Max, ParameterType.Integer, "maximum number of firings")
             {
                 Default = HasNext(info) ? "1" : null,
@@ -305,15 +307,16 @@ internal sealed class FaultShortcut(
         new(
             new ActionInfo(
                 "tasks drop",
-                "drop task's next message…",
-                "Drops the task's next launch, KILL or update.")
+                "lose a message about the task…",
+                "Loses the task's next launch, KILL or update on its way. The task itself stays as "
+                + "it is.")
             {
-                StoryTitle = (targets, _) => $"drop a message of {targets}",
+                StoryTitle = (targets, _) => $"lose a message of {targets}",
                 Targets = TargetKind.Task,
                 Key = 'd',
                 Parameters =
                 [
-                    new(Next, ParameterType.Word, "the message to drop")
+                    new(Next, ParameterType.Word, "the message to lose")
                     {
                         Default = "launch",
                         Range = string.Join('|', FaultsByMessage.Keys),
@@ -326,7 +329,7 @@ internal sealed class FaultShortcut(
             new ActionInfo(
                 "tasks ignore-kill",
                 "ignore task's KILL",
-                "Drops the framework's KILL for the task.")
+                "Loses the framework's KILL for the task.")
             {
                 StoryTitle = (targets, _) => $"ignore KILL for {targets}",
                 Targets = TargetKind.Task,

@@ -47,7 +47,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks no-offers",
-            "stop framework's offers…",
+            "withhold framework's offers…",
             "Stops making offers to the framework; outstanding offers stay.")
         {
             Role = ActionRole.Failure,
@@ -141,12 +141,14 @@ internal sealed class FrameworkAction(ActionInfo info)
         },
         new(new ActionInfo(
             "frameworks heal",
-            "heal framework",
-            "Resumes offers to the framework, and heals the faults that affect no other framework.")
+            "undo framework's failures",
+            "Resumes offers to the framework, and ends the faults that affect no other framework.")
         {
             Role = ActionRole.Repair,
             Danger = Danger.None,
             Key = 'h',
+            StoryTitle = (targets, _) => $"undo the failures of {targets}",
+            ShownWord = (" healed", ": failures undone"),
         })
         {
             Refuse = (framework, context) =>

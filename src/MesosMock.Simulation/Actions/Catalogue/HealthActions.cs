@@ -11,7 +11,7 @@ internal static class HealthActions
         new(new ActionInfo(
             Unhealthy,
             "fail task's health check",
-            "Fails the task's health checks until it is healed, or killed after "
+            "Fails the task's health checks until that is undone, or the task is killed after "
             + "consecutive_failures. A task without a health check is only reported as unhealthy.")
         {
             Role = ActionRole.Failure,
@@ -28,7 +28,7 @@ internal static class HealthActions
             UndoneBy = _ => Healthy,
         },
         new(new ActionInfo(
-            Healthy, "pass task's health check", "Heals a task that tasks unhealthy has hit.")
+            Healthy, "pass task's health check", "Undoes tasks unhealthy.")
         {
             Role = ActionRole.Repair,
             StoryTitle = (targets, _) => $"make {targets} healthy",

@@ -19,7 +19,7 @@ internal static class MaintenanceAction
         SchedulesOutage = true,
         StoryTitle = (targets, _) => $"schedule maintenance of {targets}",
         IsRare = true,
-        UndoWarning = key => $"{key} ends the window; lost tasks stay lost.",
+        UndoWarning = key => $"Press {key} to end the window; lost tasks stay lost.",
         Parameters =
         [
             new(In, ParameterType.Duration, "time until the machine goes down") { Default = "1m" },

@@ -50,16 +50,17 @@ internal static class MessageActions
         },
         new(new ActionInfo(
             "messages drop",
-            "drop message",
-            "Drops a held message. The agent's retry of an update still arrives, unless --for-good "
-            + "drops retries until the fault heals or the breakpoint is removed.")
+            "lose message",
+            "Loses a held message. The agent's retry of an update still arrives, unless --for-good "
+            + "loses retries until the fault is undone or the breakpoint is removed.")
         {
             Role = ActionRole.HeldMessage,
-            StoryTitle = (_, _) => "drop message",
+            StoryTitle = (_, _) => "lose message",
+            ShownWord = (" dropped", " lost"),
             Parameters =
             [
                 NumberParameter,
-                new(ForGood, ParameterType.Flag, "also drop the agent's retries"),
+                new(ForGood, ParameterType.Flag, "also lose the agent's retries"),
             ],
             DescribeIgnored = DescribeNoRetries,
             WhyNoUndo = "it is lost",

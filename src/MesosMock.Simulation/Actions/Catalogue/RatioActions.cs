@@ -105,7 +105,7 @@ internal sealed class SetRatios : ClusterAction
             new(
                 Every,
                 ParameterType.Duration,
-                "also ends that share of the running services, now and at this interval"),
+                "also ends that ratio of the running services, now and at this interval"),
         ],
         TakesPairs = true,
         Undo = UndoKind.Exact,

@@ -76,7 +76,7 @@ internal static class SchedulerActions
         },
         new(new ActionInfo(
             Replay,
-            "play story again",
+            "replay story",
             "Starts a fresh cluster, starts the framework or waits for it, and plays the story "
             + "that failed last, or else all actions.")
         {

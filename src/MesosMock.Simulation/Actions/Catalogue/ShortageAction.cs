@@ -11,7 +11,7 @@ internal sealed class ShortageAction : ClusterAction
 
     public override ActionInfo Info { get; } = new(
         Name,
-        "resource shortage",
+        "resource shortage on all agents",
         "Takes a share of each agent's unreserved resources for a time. Tasks run on, but what "
         + "they free is taken, too. A share of 0 ends it.")
     {

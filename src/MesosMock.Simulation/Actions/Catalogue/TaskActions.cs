@@ -25,13 +25,16 @@ internal sealed class TaskAction(ActionInfo info)
     [
         new(new ActionInfo(
             ForceName,
-            "force task state…",
+            "fail or drop task…",
             "Sends a status update with exactly this state. A terminal state ends the task.")
         {
             Role = ActionRole.Failure,
-            StoryTitle = (targets, line) =>
-                $"force {EnumNames<TaskState>.ShortName(line.Arguments.State(State))} "
-                + $"on {targets}",
+            StoryTitle = (targets, line) => line.Arguments.State(State) switch
+            {
+                TaskState.Failed => $"fail {targets}",
+                TaskState.Dropped => $"drop {targets}",
+                var state => $"set {targets} to {EnumNames<TaskState>.ShortName(state)}",
+            },
             Parameters =
             [
                 Required(State, ParameterType.State, "the state, with or without TASK_") with
@@ -57,6 +60,7 @@ internal sealed class TaskAction(ActionInfo info)
                 new("FAILED --reason CONTAINER_LIMITATION_MEMORY", "out of memory, OOM killed"),
                 new("FAILED --reason CONTAINER_LIMITATION_DISK", "disk full, no space, ENOSPC"),
                 new("FINISHED", "exit 0, exit code 0, exited with status 0, success"),
+                new("DROPPED", "drop, drop task"),
             ],
         })
         {
@@ -161,9 +165,8 @@ internal sealed class TaskAction(ActionInfo info)
             return null;
         }
 
-        var verb = tasks.Count == 1 ? "is" : "are";
         var delay = comesFromAgent ? DescribeDelay(tasks) : "";
-        return $"tells that {Names(tasks)} {verb} {EnumNames<TaskState>.Name(state)}{delay}";
+        return $"reports {Names(tasks)} as {EnumNames<TaskState>.Name(state)}{delay}";
     }
 
     private static string Force(IReadOnlyList<ClusterTask> tasks, ActionContext context)
@@ -203,7 +206,7 @@ internal sealed class TaskAction(ActionInfo info)
     {
         if (!task.Agent.IsReachable)
         {
-            return $"the agent of task {NameOf(task)} is away";
+            return $"the agent of task {NameOf(task)} {AgentAction.IsAway}";
         }
 
         if (task.Kill is not null)

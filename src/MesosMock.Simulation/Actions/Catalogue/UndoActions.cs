@@ -9,7 +9,7 @@ internal sealed class UndoAction : ClusterAction
 
     public override ActionInfo Info { get; } = new(
         "undo",
-        "undo or heal",
+        "undo",
         "Undoes the last action, or the one with this number. If that fails, it says why, and the "
         + "next undo takes the action before. Events that were already sent are not taken back.")
     {
@@ -143,8 +143,10 @@ internal sealed class UndoAction : ClusterAction
         }
 
         past.IsDone = true;
+        var undone = $"undone: {past.Info.Title.TrimEnd('…')}";
         return ActionOutcome.Done($"undid {past.Result.Line}: {outcome.Effect}") with
         {
+            ShownEffect = outcome.ShownEffect is null ? $"{undone}; {outcome.Effect}" : undone,
             Facts = new ActionFacts
             {
                 UndoneLine = past.Result.Line,
@@ -190,18 +192,18 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
 
     public static HealAllAction Current { get; } = new(
         Name,
-        "Heals all faults, agents and frameworks, sends held messages, ends temporary ratios and "
-        + "a shortage, and resumes time at 1x. Gone agents, permanent ratios without --every, "
-        + "drains and deactivations stay.");
+        "Undoes the failures of agents and frameworks and all faults, sends held messages, ends "
+        + "temporary ratios and a shortage, and resumes time at 1x. Gone agents, permanent ratios "
+        + "without --every, drains and deactivations stay.");
 
     /// <summary>The older name of <c>heal</c> is an action of its own, so that journals and record
     /// files keep the word that was sent.</summary>
     public static HealAllAction Released { get; } = new(ReleasedName, $"An older name of {Name}.");
 
-    public override ActionInfo Info { get; } = new(name, "heal all", help)
+    public override ActionInfo Info { get; } = new(name, "undo all failures", help)
     {
         Role = ActionRole.Repair,
-        StoryTitle = (_, _) => "heal all",
+        StoryTitle = (_, _) => "undo all failures",
         Danger = Danger.None,
         Key = '!',
         Keywords = "panic, reset all, fix, stop",
@@ -243,7 +245,13 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
         }
 
         var effect = done.Count > 0 ? string.Join("; ", done) : "nothing to heal";
-        return ActionOutcome.Done(effect) with { Touched = touched, Facts = facts };
+        var shown = facts.ChangesNothing ? "nothing to undo" : "failures undone";
+        return ActionOutcome.Done(effect) with
+        {
+            ShownEffect = changed.Length > 0 ? $"{shown}; ratios stay as set" : shown,
+            Touched = touched,
+            Facts = facts,
+        };
     }
 
     private static void AddCount(List<string> done, int count, string noun, string what)

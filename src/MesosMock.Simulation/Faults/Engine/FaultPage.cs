@@ -161,7 +161,7 @@ public static partial class FaultPage
     {
         var kind = fault.ActsByItself ? "active" : "passive";
         var target = TextTypes.WordOf(fault.Target);
-        var healing = fault.Heals == FaultCatalogue.OnlyStops ? "" : $" *Healing:* {fault.Heals}";
+        var healing = fault.Heals == FaultCatalogue.OnlyStops ? "" : $" *Undo:* {fault.Heals}";
         var evidence = string.Join("; ", fault.Evidence);
         page.Append(Wrap($"- **{fault.Id}** ({kind}, on {target}s): {fault.Does}{healing}"));
         page.Append(Wrap($"  - *To survive:* {fault.Must} ({evidence})"));

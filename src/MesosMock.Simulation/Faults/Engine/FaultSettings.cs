@@ -63,7 +63,7 @@ internal static class FaultSettings
     private static readonly FaultSetting[] States =
     [
         new FaultSetting<TimeSpan?>(
-            new("for", ParameterType.Duration, "until it heals by itself") { TakesNever = true },
+            new("for", ParameterType.Duration, "until it ends by itself") { TakesNever = true },
             rule => rule.For,
             (rule, value) => rule with { For = value }),
         new FaultSetting<bool>(

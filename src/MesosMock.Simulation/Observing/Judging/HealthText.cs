@@ -9,20 +9,22 @@ internal static class HealthText
     public const string LimitsOffLine =
         $"{SetExpectation.Name} {FrameworkDesign.TimeoutKey}={FrameworkDesign.Never}";
 
-    public const string TurnsLimitsOff = "turns the time limits off";
-
     private const int NamesMax = 2;
 
     /// <summary>Such as <c>4/5 services, web-2 missing for 32 s, fails in 1:28</c>.</summary>
-    public static string Of(FrameworkHealth health, ClusterView view)
+    /// <param name="health">The framework.</param>
+    /// <param name="view">The cluster.</param>
+    /// <param name="assumption">Replaces <see cref="AssumptionOf"/>; null for that.</param>
+    public static string Of(FrameworkHealth health, ClusterView view, string? assumption = null)
     {
-        string[] parts = [CountOf(health), NewsOf(health, view.Now) ?? AssumptionOf(health, view)];
+        var news = NewsOf(health, view.Now) ?? assumption ?? AssumptionOf(health, view);
+        string[] parts = [CountOf(health), news];
         return string.Join(", ", parts.Where(part => part.Length > 0)) + OutlookOf(health);
     }
 
     /// <summary>The silence, with the action for a reader who has no keys; null for none.</summary>
     public static string? SilenceWithActionOf(FrameworkHealth health) => health.MayTurnLimitsOff
-        ? $"{SilenceOf(health)}{QuestionOf(health)} \"{LimitsOffLine}\" {TurnsLimitsOff}"
+        ? $"{SilenceOf(health)}{QuestionOf(health)} \"{LimitsOffLine}\" turns the time limits off"
         : SilenceOf(health);
 
     /// <returns>Null unless the framework is silent or stopped.</returns>
@@ -96,15 +98,21 @@ internal static class HealthText
     public static string CountdownOf(TimeSpan left, Problem? problem = null) =>
         $"{(problem?.AtWorst is null ? "fails" : "weak")} in {SpanText.Countdown(left)}";
 
-    /// <summary>What a verdict on the next failure would assume.</summary>
+    /// <summary>What the user has stated for the next verdict; empty for nothing.</summary>
     public static string AssumptionOf(FrameworkHealth health, ClusterView view)
     {
         var design = view.Options.Design;
-        var limit = design.Timeout ?? Steadiness.RecoveryTimeout;
-        var stated = health.IsHealthStated ? "healthy as stated, " : "";
-        return design.HasNoTimeLimit
-            ? stated + ExpectationText.NoTimeLimit
-            : $"{stated}time limit {SpanText.Exact(limit)}";
+        List<string> parts = health.IsHealthStated ? ["healthy as stated"] : [];
+        if (design.HasNoTimeLimit)
+        {
+            parts.Add(ExpectationText.NoTimeLimit);
+        }
+        else if (design.Timeout is { } limit)
+        {
+            parts.Add($"{SpanText.Exact(limit)} to recover from a failure");
+        }
+
+        return string.Join(", ", parts);
     }
 
     /// <summary>Words the problem so that it fits the count before it: "1/3 services" needs "2

@@ -74,7 +74,18 @@ internal sealed record PlannedStep(string Text, Instant? At)
     /// </summary>
     public int ReturningAgents { get; init; }
 
+    /// <summary>Whether the master marks agents as unreachable at the step.</summary>
+    public bool IsDetection { get; init; }
+
     public bool IsReturn => ReturningAgents > 0;
+
+    /// <summary>Whether the step comes when the reason not to judge the framework ends.</summary>
+    public bool Ends(Doubt doubt) => doubt.Kind switch
+    {
+        DoubtKind.NoLeader => ComesAt is not null,
+        DoubtKind.NotDetected => IsDetection,
+        _ => false,
+    };
 
     /// <summary>Whether the scheduled event ends a partition for which the user gave no
     /// duration.</summary>

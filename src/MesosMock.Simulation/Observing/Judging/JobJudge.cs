@@ -264,7 +264,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         var rules = Rules;
         var since = failedAt ?? _since;
-        var twice = Account.Twice.Where(job => job.Finished?.EndedAt > since).ToList();
+        var twice = FindTwice(since);
         var isPartial = twice.Count == JobsView.ListedMax;
         var ofTwice = twice.CountBy(job => rules.ExplainTwice(job, _watchedUntil))
             .Select(reason => JobsText.OfTwice(reason.Value, reason.Key, isPartial));
@@ -273,6 +273,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             : 0;
         return lost > 0 ? [JobsText.OfLostWithoutRetries(lost), .. ofTwice] : [.. ofTwice];
     }
+
+    /// <summary>The newest jobs that have finished twice after a moment.</summary>
+    public List<Job> FindTwice(Instant since) =>
+        Account.AreAlike ? [] : [.. Account.Twice.Where(job => job.Finished?.EndedAt > since)];
 
     private void Forget(Instant until)
     {

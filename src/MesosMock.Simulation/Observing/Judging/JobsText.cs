@@ -10,7 +10,7 @@ internal static class JobsText
 
     private const int NamesMax = 3;
 
-    /// <summary>Such as <c>jobs: 41 finished, 3 retried, 1 lost, 0 twice</c>.</summary>
+    /// <summary>Such as <c>jobs: 41 finished, 3 retried, 1 lost</c>, without what is 0.</summary>
     public static string Of(JobsView jobs)
     {
         var line = string.Concat(PartsOf(jobs, isTwiceWrong: false).Select(part => part.Text));
@@ -29,14 +29,18 @@ internal static class JobsText
             return [($"jobs cannot be told apart; tasks: {tasks}", false)];
         }
 
+        var finished = jobs.Finished > 0 ? $"{jobs.Finished:N0} finished" : "none finished";
         return
         [
-            ($"jobs: {jobs.Finished:N0} finished, {jobs.Retried:N0} retried, ", false),
-            ($"{jobs.Overdue:N0} lost", jobs.Overdue > 0),
-            (", ", false),
-            ($"{jobs.Twice:N0} twice", jobs.Twice > 0 && isTwiceWrong),
-            (jobs.Waiting > 0 ? $", {jobs.Waiting:N0} waiting" : "", false),
+            ($"jobs: {finished}", false),
+            .. PartOf(jobs.Retried, "retried", isWarning: false),
+            .. PartOf(jobs.Overdue, "lost", isWarning: true),
+            .. PartOf(jobs.Twice, "finished twice", isTwiceWrong),
+            .. PartOf(jobs.Waiting, "to retry", isWarning: false),
         ];
+
+        static (string, bool)[] PartOf(long count, string words, bool isWarning) =>
+            count > 0 ? [(", ", false), ($"{count:N0} {words}", isWarning)] : [];
     }
 
     /// <summary>The line, and the names of a few lost or repeated jobs.</summary>
@@ -50,7 +54,7 @@ internal static class JobsText
         var why = reason switch
         {
             TwiceReason.RepeatsJobs => Allows($"{FrameworkDesign.RepeatsJobsKey} = true"),
-            TwiceReason.SeemedLost => ", since a run seemed lost",
+            TwiceReason.SeemedLost => ", since the first run seemed lost",
             TwiceReason.LateKill => ", since a KILL came too late",
             TwiceReason.ReplacesHealthyTasks =>
                 Allows($"{FrameworkDesign.ReplacesHealthyTasksKey} = true"),
@@ -64,6 +68,16 @@ internal static class JobsText
         var jobs = isPartial ? "jobs" : Counts.Of(count, "job");
         return $"{jobs} finished twice{why}";
     }
+
+    /// <summary>Such as <c>4 jobs finished twice: etl-3, etl-7, etl-8, etl-9</c>.</summary>
+    /// <returns>Null for no jobs.</returns>
+    public static string? NameTwice(IReadOnlyList<string> names) => names.Count switch
+    {
+        0 => null,
+        < JobsView.ListedMax =>
+            $"{Counts.Of(names.Count, "job")} finished twice: {string.Join(", ", names)}",
+        _ => $"jobs finished twice, the last of them: {string.Join(", ", names)}",
+    };
 
     public static string OfLostWithoutRetries(int count)
     {

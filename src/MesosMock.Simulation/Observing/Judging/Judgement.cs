@@ -317,7 +317,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     public static Doubt OfOtherAction(string action) => new(DoubtKind.OtherAction, action);
 
     public static Doubt OfEarlierAbsence(string name) =>
-        NoFramework with { Detail = $"{name} was away already, and has not come back" };
+        NoFramework with { Detail = $"{name} was disconnected already, and has not come back" };
 
     public static Doubt OfSameName(string name) => new(DoubtKind.SameName, name);
 

@@ -47,7 +47,7 @@ internal abstract class RepeatRule(int callsMin, bool sparesBackoff = true) : Fr
 {
     protected RecentMap<Repeats> Calls { get; } = new();
 
-    /// <summary>What the framework did, such as <c>revived 30 times</c>.</summary>
+    /// <summary>What the framework did, such as <c>sent REVIVE 30 times</c>.</summary>
     protected abstract string Describe(string subject);
 
     /// <param name="subject">What the call is about.</param>
@@ -60,7 +60,8 @@ internal abstract class RepeatRule(int callsMin, bool sparesBackoff = true) : Fr
         Calls.Set(key ?? subject, calls.ResetIfReached(callsMin));
         if (calls.Count == callsMin && !(sparesBackoff && calls.PausesGrow))
         {
-            var message = $"{Name} {Describe(subject)} in {Text(calls.Span)}";
+            var span = calls.Span.TotalSeconds < 1 ? "within a second" : $"in {Text(calls.Span)}";
+            var message = $"{Name} {Describe(subject)} {span}";
             Report(subject, message, calls.FirstEntry, entry);
         }
     }

@@ -261,7 +261,7 @@ internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? 
     /// <summary>What the user did. An older mock sends none.</summary>
     public string Title
     {
-        get => field.Length > 0 ? field : "repair";
+        get => field.Length > 0 ? field : "undo";
         init;
     } = "";
 }
@@ -338,7 +338,7 @@ internal enum StoryOutcome
 
 /// <summary>An action that is suggested because the user's action affects nothing.</summary>
 /// <param name="Reason">Why the first action hits nothing.</param>
-/// <param name="Text">What the suggested action does, such as <c>fails 30% of them now</c>.</param>
+/// <param name="Text">What the suggested action does, such as <c>fail 30% of them now</c>.</param>
 /// <param name="Line">The suggested action's line.</param>
 internal sealed record Suggestion(string Reason, string Text, string Line);
 

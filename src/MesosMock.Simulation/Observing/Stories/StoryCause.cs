@@ -314,7 +314,10 @@ internal sealed class StoryCause(Simulator simulator)
 
         return new("the master has yet to miss an agent", first)
         {
-            Coming = "the master notices the outage",
+            Coming = outages is [var only]
+                ? $"{SelectorMatcher.ShortIdOf(only.Agent)} becomes unreachable"
+                : "the agents become unreachable",
+            IsDetection = true,
             Change = ActiveChangeKind.Agent,
         };
     }

@@ -34,6 +34,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private int? _jobsBefore;
     private bool _needsMessageChange = head.NeedsMessageChange;
     private bool _hasRepeatedJobs;
+    private StoryStep? _twice;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
     private CachedView? _view;
@@ -161,7 +162,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         if (!_hasUnlistedFailures)
         {
             _hasUnlistedFailures = true;
-            const string Text = "too many failures to list; the journal has them";
+            const string Text = "too many failures to list; the Timeline has them";
             Add(simulator.Now, new(StoryStepKind.Cluster, Text), isCaused: true);
         }
     }
@@ -311,6 +312,15 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             End.JobReasons = reasons;
             _view = null;
         }
+
+        var twice = jobs.FindTwice(head.Time);
+        var names = JobsText.NameTwice(twice.ConvertAll(job => jobs.Account.Describe(job).Title));
+        if (names is not null && StorySteps.Keep(names) is var text && text != _twice?.Text)
+        {
+            var after = simulator.Now - head.Time;
+            _twice = new StoryStep(after, StoryStepKind.Cluster, text, IsCaused: false);
+            _view = null;
+        }
     }
 
     /// <summary>Follows a change from services to jobs, or back.</summary>
@@ -391,6 +401,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             && decision.Recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
         var isUnrecovered = cause.HasHitNothing || (isBad && !End.LacksOnlyOtherWork);
         List<StoryStep> steps = [.. Steps.ToList(), .. _output];
+        if (_twice is not null)
+        {
+            // It stands last, where a short panel keeps it.
+            steps.Add(_twice with { After = steps.Append(_twice).Max(step => step.After) });
+        }
+
         var lastTime = steps is [.., var last] ? last.After : TimeSpan.Zero;
         var story = head with
         {
@@ -488,7 +504,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private void KeepLastOutput()
     {
         var after = simulator.Now - head.Time;
-        foreach (var line in simulator.Observers.Scheduler.View?.LastLines ?? [])
+        var process = simulator.Observers.Scheduler.View;
+        var lines = process?.LastLines ?? [];
+
+        // What the framework wrote before the action says nothing about its crash.
+        var later = (process?.Output ?? []).Where(line => line.At.LastEntry >= head.Sequence);
+        var recent = lines.Intersect(later.Select(line => line.Text)).ToList();
+        foreach (var line in recent is [] ? lines : lines.Where(recent.Contains))
         {
             var text = StorySteps.ClipOutput(line);
             _output.Add(new StoryStep(after, StoryStepKind.Output, text, IsCaused: false));

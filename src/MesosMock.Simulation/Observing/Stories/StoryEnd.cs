@@ -278,10 +278,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             (StoryState.Missed, _, _) when cause.FindDelay() is { } delay =>
                 new(delay) { Awaits = cause.FindOpenEnd() },
 
-            // The countdown to the next leader says all of it.
-            (StoryState.Excused, _, { Kind: DoubtKind.NoLeader } doubt)
-                when facts is { IsWatched: true, Planned: { ComesAt: not null } leader } =>
-                AddWait(Describe(doubt), leader) with { Summary = leader.Describe(simulator.Now) },
+            // The countdown to the next leader, or to the detection, says all of it.
+            (StoryState.Excused, _, { } doubt)
+                when facts is { IsWatched: true, Planned: { } step } && step.Ends(doubt) =>
+                AddWait(Describe(doubt), step) with { Summary = step.Describe(simulator.Now) },
             (StoryState.Missed or StoryState.Excused, _, { } doubt) =>
                 AddWait(Describe(doubt), facts.IsWatched ? facts.Planned : null),
             (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
@@ -579,7 +579,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         var sinceAction = SpanText.Tenths(recovery.At - action.At);
         return action.IsRepair
-            ? $"{sinceAction} after the repair"
+            ? $"{sinceAction} after the undo"
             : $"{sinceFailure} ({sinceAction} after the next action)";
     }
 

@@ -155,7 +155,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
         return new(
             $"the ratio does not affect {Counts.Of(services, "service")}",
-            $"applies it to them every {ServiceRatio.UsualInterval}",
+            $"apply it to them every {ServiceRatio.UsualInterval}",
             $"{result.Line} --every {ServiceRatio.UsualInterval}");
     }
 
@@ -179,7 +179,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var other = SelectorMatcher.ShortIdOf(busiest);
         return new(
             $"no task runs on {SelectorMatcher.ShortIdOf(agents[0])}",
-            $"hits {other} instead, which has {Counts.Of(busiest.Tasks.Count, "task")}",
+            $"hit {other} instead, which has {Counts.Of(busiest.Tasks.Count, "task")}",
             ActionFormatter.WithSelectors(action, [$"agent({other})"]));
     }
 
@@ -192,7 +192,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
         return new(
             "the fault waits for the next launch",
-            "fails the task, so that it is launched again",
+            "fail the task, so that it is launched again",
             $"tasks force {string.Join(' ', action.Selectors)} FAILED");
     }
 }

@@ -72,7 +72,7 @@ internal sealed class StorySteps(Instant start)
             });
         if (_dropped > 0)
         {
-            var text = $"… {Counts.Of(_dropped, "more step")}; the journal has them";
+            var text = $"… {Counts.Of(_dropped, "more step")}; the Timeline has them";
             var after = steps[FirstLinesKept - 1].After;
             var gap = new StoryStep(after, StoryStepKind.Cluster, text, IsCaused: false);
             steps.Insert(FirstLinesKept, gap);

@@ -23,7 +23,8 @@ internal sealed class StoryTitle(ParsedAction action, ActionResult result, Simul
 
         if (action.Action is FaultAction && FaultAction.FindRule(action, simulator) is { } rule)
         {
-            return $"{Info.Name.Split(' ')[^1]} {FaultNames.Of(rule.Definition.Id)}";
+            var verb = Info.Name == FaultAction.Heal ? "undo" : Info.Name.Split(' ')[^1];
+            return $"{verb} {FaultNames.Of(rule.Definition.Id)}";
         }
 
         var pairs = action.Pairs.Select(pair => $"{pair.Key}={pair.Value}");

@@ -7,6 +7,7 @@ internal static class LaneStates
 {
     public const string Connected = "connected";
     public const string Disconnected = "away";
+    public const string Killed = "dead";
     public const string NewId = "new id";
     public const string Registered = "registered";
 
@@ -29,7 +30,13 @@ internal static class LaneStates
 
     public static string Of(Agent agent) => SelectorMatcher.StatesOf(agent).First();
 
-    /// <summary>A state without Mesos's prefix: <c>FAILED</c> for <c>TASK_FAILED</c>.</summary>
-    public static string WordOf(string state) =>
-        state.Replace("TASK_", "", StringComparison.Ordinal);
+    /// <summary>A state as people see it, such as <c>FAILED</c> for <c>TASK_FAILED</c>. JSON
+    /// reports have the state itself.</summary>
+    public static string WordOf(string state) => state switch
+    {
+        Disconnected => "disconnected",
+        Killed => AgentConditions.WordOf(AgentCondition.Dead),
+        "awaited" => AgentConditions.WordOf(AgentCondition.Awaited),
+        _ => state.Replace("TASK_", "", StringComparison.Ordinal),
+    };
 }

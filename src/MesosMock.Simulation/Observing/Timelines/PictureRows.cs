@@ -190,7 +190,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
             BarKind.Twice => $"{now.Copies} copies for {length}",
             _ when failures.Count >= LoopMin && !isLongGap =>
                 $"{failures[^1].State} {failures.Count} times",
-            _ when outages >= LoopMin && !isLongGap => $"away {outages} times",
+            _ when outages >= LoopMin && !isLongGap => $"{outages} outages",
             BarKind.Missing => $"missing for {length}",
             BarKind.Away or BarKind.Changing => $"{state} for {length}",
             BarKind.Running when state == LaneStates.NewId => "back with a new id",
@@ -241,7 +241,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
         Bar[] bars = quiet > 0 ? [new(Math.Min(start ?? 0, _end), _end, BarKind.Running)] : [];
         TaskEnd[] ends = [.. hidden.SelectMany(EndsOf).OrderBy(end => end.At)];
         var isIncomplete = timeline.IncompleteUntil >= window.From;
-        var note = isIncomplete ? "not all are recorded" : "ran on";
+        var note = isIncomplete ? "not all are recorded" : "kept running";
         var troubled = isIncomplete ? $"{hidden.Length:N0}+" : $"{hidden.Length:N0}";
         return new(label, bars, ends, hidden is [] ? note : $"{troubled} with trouble");
     }

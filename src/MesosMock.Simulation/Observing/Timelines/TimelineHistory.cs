@@ -17,7 +17,6 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     public const int NameLengthMax = 120;
 
     private const int StretchesMax = 100;
-    private const string Dead = "dead";
 
     // A ratio or a fault gets one mark in this many seconds, however often it hits.
     private const double HitInterval = 0.1;
@@ -113,7 +112,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         var state = isOnlyAwaited ? LaneStates.Registered : LaneStates.Of(agent);
         if (agent.Outage is { Kind: AgentOutageKind.Killed })
         {
-            state = Dead;
+            state = LaneStates.Killed;
         }
 
         var name = SelectorMatcher.ShortIdOf(agent);

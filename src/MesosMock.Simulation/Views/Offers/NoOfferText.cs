@@ -17,7 +17,8 @@ internal sealed record NoOfferWords(string Brief, string Text, string Advice = "
 }
 
 /// <summary>Puts the allocator's decision for one role and one agent into words.</summary>
-internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator simulator)
+internal sealed class NoOfferText(
+    RoleSubscription role, Agent agent, Simulator simulator, bool hasReleasedWords)
 {
     private const int ListedMax = 3;
 
@@ -52,7 +53,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         NoOfferCause.Fault => OfFault(),
         NoOfferCause.OffersStopped => OfStoppedOffers(),
         NoOfferCause.Disconnected => new(
-            "disconnected",
+            "no framework",
             $"{OfferWords.NameOf(role.Framework)} is disconnected",
             "SUBSCRIBE ends that"),
         NoOfferCause.Suppressed =>
@@ -80,14 +81,19 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
 
     private NoOfferWords OfAgentAway()
     {
-        var words = OfAgent(AgentConditions.WordOf(agent.View.Condition), "agents heal");
+        var condition = agent.View.Condition;
+        var state = hasReleasedWords
+            ? AgentConditions.ReleasedWordOf(condition)
+            : AgentConditions.WordOf(condition);
+        var words = OfAgent(state, "agents heal");
         if (!agent.IsPresent || agent.IsReplaced)
         {
             return words with { EndLine = null, Advice = "\"agents add\" adds another agent" };
         }
 
+        var returned = hasReleasedWords ? "re-registered" : "reregistered";
         return agent.Outage is null
-            ? words with { EndLine = null, Advice = "it is offered once it has re-registered" }
+            ? words with { EndLine = null, Advice = $"it is offered once it has {returned}" }
             : words;
     }
 
@@ -284,7 +290,8 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         var advice = filter.Origin == OfferOutcome.Declined
             ? "REVIVE brings that offer again"
             : "REVIVE ends the filter";
-        return new($"filter {Until(filter.Due)}", text, advice)
+        var brief = filter.Origin == OfferOutcome.Declined ? verb : "filtered";
+        return new(brief, text, advice)
         {
             Summary = $"{verb} {times}",
         };
@@ -306,7 +313,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
             && simulator.FrameworkTable.Known.Count > 1;
         var text = $"the next allocation, in {time}, may offer {_id} to {_name}";
         var advice = isContested ? "a framework with a smaller share comes first" : "";
-        return new($"next in {time}", $"{text}; {DescribeContents(resources)}", advice)
+        return new("offer soon", $"{text}; {DescribeContents(resources)}", advice)
         {
             Summary = $"next offer in {time}",
         };

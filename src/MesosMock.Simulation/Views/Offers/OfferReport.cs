@@ -82,7 +82,7 @@ internal sealed record EndedOfferView(
 
         if (filter is { } time)
         {
-            parts.Add(time > TimeSpan.Zero ? $"filter {SpanText.Exact(time)}" : "no filter");
+            parts.Add(time > TimeSpan.Zero ? $"filtered for {SpanText.Exact(time)}" : "no filter");
         }
 
         var result = string.Join("; ", parts);

@@ -61,7 +61,8 @@ internal static class CtlStories
             : story.GetProperty("verdict");
 
         // The whole text of an unclear story is its reason again, or that with a remedy.
-        var line = $"{verdict}: {summary}";
+        var word = verdict.ValueEquals("open") ? VerdictWords.Pending : verdict.GetString();
+        var line = $"{word}: {summary}";
         var details = story.TryGetProperty("unclear", out var doubt) && doubt.GetString() is { } why
             ? why
             : end;

@@ -44,7 +44,7 @@ internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
     /// <summary>What the page keeps of a test that has gone wrong; null for nothing.</summary>
     public FailureEvidence? Evidence { get; set; }
 
-    public string Word => TextTypes.WordOf(Verdict);
+    public string Word => VerdictWords.Of(Verdict);
 }
 
 /// <summary>The verdicts and lint findings of a run, over all its clusters. A cluster keeps only
@@ -138,7 +138,7 @@ internal sealed class RunResults
             .Select(verdict => (Verdict: verdict, Count: CountOf(verdict)))
             .Where(one => one.Count > 0)
             .ToList();
-        var parts = counts.Select(one => $"{one.Count:N0} {TextTypes.WordOf(one.Verdict)}");
+        var parts = counts.Select(one => $"{one.Count:N0} {VerdictWords.Of(one.Verdict)}");
         return counts is []
             ? "no verdict"
             : $"{Counts.Of(counts.Sum(one => one.Count), "verdict")}: {string.Join(", ", parts)}";

@@ -31,5 +31,5 @@ internal sealed class OfferReviveStorm() : RepeatRule(RevivesMin, sparesBackoff:
         }
     }
 
-    protected override string Describe(string subject) => $"revived {RevivesMin} times";
+    protected override string Describe(string subject) => $"sent REVIVE {RevivesMin} times";
 }

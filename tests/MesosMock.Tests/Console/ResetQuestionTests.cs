@@ -1,0 +1,61 @@
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Console;
+
+/// <summary>Ctrl-R asks before it discards a failure that no export has.</summary>
+public sealed class ResetQuestionTests
+{
+    private const string Fail = "tasks force task({task}) FAILED";
+
+    [Theory]
+    [InlineData(Bug.None, 0, false)]
+    [InlineData(Bug.None, 30, true)]
+    [InlineData(Bug.IgnoresFailed, 0, true)]
+    public void Only_a_failed_or_weak_story_needs_the_question(Bug bug, int outage, bool asks)
+    {
+        var console = new PlayedConsole(bug: bug);
+        console.Run.Runner.IsInDebugger = outage > 0;
+        console.Run.Act(Fail, outage / 2.0);
+        console.Run.Runner.IsInDebugger = false;
+
+        var screen = console.Wait(140).Press("Ctrl-R").Screen;
+        var waitsAfterEnter = console.Press("Enter").Lines is [];
+        console.Press("y");
+
+        Assert.Equal(asks, screen.Contains("This discards 1 failure that you have not exported"));
+        Assert.Equal(asks, waitsAfterEnter);
+        Assert.Equal(["cluster reset"], console.Lines);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(null, false)]
+    public void An_export_covers_its_story_or_all_of_them(int? story, bool asks)
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+        console.Run.Act(Fail, 140);
+        console.Run.Act(Fail, 140);
+        var context = console.Wait(0).Terminal.App.Context;
+        var source = new ScenarioSource(
+            "a", context.View!, console.Run.Journal, new HashSet<long>())
+        {
+            Story = story is { } place ? console.Run.Stories[place].Sequence : null,
+        };
+
+        context.Verdicts.MarkExported(source);
+
+        Assert.Equal(asks, console.Press("Ctrl-R").Screen.Contains("This discards 1 failure"));
+    }
+
+    [Fact]
+    public void A_letter_for_a_menu_of_the_old_cluster_does_not_hit_the_fresh_one()
+    {
+        var console = new PlayedConsole().Press("x");
+
+        var successor = console.Terminal.App.CreateSuccessor(PaneTable.Create);
+        successor.Update(console.Run.Cluster.ViewForConsole());
+        successor.Press("c");
+
+        Assert.Empty(successor.Context.TakeIntents());
+    }
+}

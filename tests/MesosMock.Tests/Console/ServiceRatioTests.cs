@@ -1,0 +1,71 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>A ratio from the Ratios pane hits services as the board's key does.</summary>
+public sealed class ServiceRatioTests
+{
+    [Theory]
+    [InlineData("R 1 0 0 Enter")]
+    [InlineData("6 Enter 1 0 0 Enter")]
+    [InlineData("6 Shift-Right Shift-Right Shift-Right Right")]
+    [InlineData("6 x o")]
+    [InlineData("6 x p s")]
+    [InlineData("6 Down Enter 1 0 0 Enter")]
+    public void Each_way_to_set_a_ratio_hits_services(string keys)
+    {
+        var console = new PlayedConsole().Press(keys).Wait(60);
+
+        Assert.EndsWith("--every 10s", console.Lines[^1]);
+        Assert.Contains(console.Run.Stories, story => story.TasksHit > 0);
+    }
+
+    [Fact]
+    public void A_ratio_whose_interval_the_user_has_deleted_keeps_sparing_services()
+    {
+        var console = new PlayedConsole().Press("6 Enter 5 Tab Tab Backspace Enter Right");
+
+        Assert.Equal(["ratio set task_failed=0.05", "ratio set task_failed=0.06"], console.Lines);
+        Assert.Matches("FAILED +6% .* jobs ", console.Screen);
+    }
+
+    [Fact]
+    public void An_arrow_keeps_a_typed_interval()
+    {
+        var console = new PlayedConsole().Press("6 Enter 5 Tab Tab 3 s Enter Right");
+
+        Assert.Equal("ratio set task_failed=0.06 --every 3s", console.Lines[^1]);
+    }
+
+    [Fact]
+    public void The_pane_says_that_the_action_alone_hits_only_jobs_and_Enter_adds_the_services()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act("ratio set task_failed=0.2", 30);
+        Assert.Equal(0, console.Run.Stories[0].TasksHit);
+        Assert.Matches("FAILED +20% .* jobs ", console.Wait(0).Press("6").Screen);
+
+        console.Press("Enter Enter");
+
+        Assert.Matches("FAILED +20% .* all tasks, every 10s", console.Screen);
+    }
+
+    [Fact]
+    public void A_preset_adds_the_services_to_a_ratio_that_has_its_value_already()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act("ratio set task_failed=0.2", 1);
+
+        console.Wait(0).Press("6 x p s");
+
+        Assert.Matches("task_failed=0.2 .*--every 10s", Assert.Single(console.Lines));
+    }
+
+    [Theory]
+    [InlineData("6")]
+    [InlineData("c 6 Enter 3 0 Enter")]
+    public void At_80x24_the_ratios_of_tasks_and_of_agents_show_together(string keys)
+    {
+        var screen = new PlayedConsole().Press(keys).Screen;
+
+        Assert.All(RatioRow.First, row => Assert.Matches($@"{row.Name} +\d+% ", screen));
+    }
+}
