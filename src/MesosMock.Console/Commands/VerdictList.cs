@@ -24,10 +24,10 @@ internal sealed class VerdictList
     /// <summary>The failures that must stay in sight, the oldest first.</summary>
     public IReadOnlyList<StoryEntry> Unopened => [.. All.Where(IsUnopened)];
 
-    /// <summary>The failed and weak entries of this cluster that no export has.</summary>
+    /// <summary>The failed and weak entries that no export has, the oldest first.</summary>
     public IReadOnlyList<StoryEntry> Unexported =>
     [
-        .. _current.Where(entry => entry.State is CheckState.Fail or CheckState.Weak
+        .. All.Where(entry => entry.State is CheckState.Fail or CheckState.Weak
             && entry.Story is not null && !IsExported(entry)),
     ];
 

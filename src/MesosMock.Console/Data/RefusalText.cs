@@ -5,10 +5,12 @@ namespace MesosMock.Console.Data;
 internal static class RefusalText
 {
     private const string NeedsFile = "saving needs a start with -c FILE, which may be empty";
+    private const string AfterUndoOfAll = $": {HealAllAction.Name} cannot be undone";
 
     public static string Of(string reason) => ShortId.Words(reason)
         .Replace(TaskAction.StateIsSent, "the update was sent", StringComparison.Ordinal)
         .Replace(AgentAction.IsDead, "is killed already", StringComparison.Ordinal)
         .Replace(AgentAction.IsAway, "cannot be reached", StringComparison.Ordinal)
+        .Replace(AfterUndoOfAll, ": all failures are undone already", StringComparison.Ordinal)
         .Replace(RatioLines.NoFile, NeedsFile, StringComparison.Ordinal);
 }

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Judging;
-
 namespace MesosMock.Server.Control;
 
 /// <summary>The lines of health and of jobs in <c>GET state</c> and in JSON reports. Scripts may

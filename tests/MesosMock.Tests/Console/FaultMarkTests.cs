@@ -128,7 +128,6 @@ public sealed class FaultMarkTests
     [SampledTheory(2)]
     [InlineData("3", "", "registered")]
     [InlineData("3", "agents partition agent:S0", "partitioned")]
-    [InlineData("3", "agents kill agent:S0", "disconnected")]
     [InlineData("3", "agents drain agent:S0", "draining")]
     [InlineData("3", "agents deactivate agent:S0", "deactivated")]
     [InlineData("3", "agents gone agent:S0", "gone")]
@@ -149,5 +148,19 @@ public sealed class FaultMarkTests
 
         Assert.Null(TargetStates.Check(kind, word));
         Assert.Matches($"▸.* {word} ", console.Screen());
+    }
+
+    [Theory]
+    [InlineData("killed")]
+    [InlineData("disconnected")]
+    public void A_killed_agent_is_found_by_its_row_and_by_the_state_in_its_details(string word)
+    {
+        using var console = new DrivenConsole();
+        console.Cluster.Act("agents kill agent:S0");
+        console.Refresh();
+
+        var screen = console.Press("3", "/").Type($"state:={word}").Press("Enter").Screen();
+
+        Assert.Matches("(?s)▸ S0 [^\n]*✖ killed .*✖ killed, disconnected", screen);
     }
 }

@@ -88,6 +88,7 @@ public sealed class FirstReadingTests
     [Theory]
     [InlineData("c u")]
     [InlineData("c !")]
+    [InlineData("R 2 0 Enter ! u")]
     [InlineData("c F a")]
     [InlineData("3 c x h")]
     [InlineData("x d")]

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Console;
 

@@ -1,4 +1,5 @@
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;
 
@@ -45,6 +46,19 @@ public sealed class ResetQuestionTests
         context.Verdicts.MarkExported(source);
 
         Assert.Equal(asks, console.Press("Ctrl-R").Screen.Contains("This discards 1 failure"));
+    }
+
+    [Fact]
+    public void The_question_also_comes_while_a_replay_has_the_next_cluster()
+    {
+        var console = new PlayedConsole(bug: Bug.IgnoresFailed);
+        console.Run.Act(Fail, 140);
+        console.Wait(0).Terminal.App.Update(new HandRun().Cluster.View);
+
+        var screen = console.Terminal.Press("Ctrl-R").Screen();
+
+        Assert.Contains("This discards 1 failure", screen);
+        Assert.DoesNotContain("To export", screen);
     }
 
     [Fact]

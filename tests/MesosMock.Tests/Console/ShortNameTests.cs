@@ -48,15 +48,15 @@ public sealed class ShortNameTests
     [SampledTheory(3)]
     [InlineData("1")]
     [InlineData("3 Down")]
-    [InlineData("4 Down")]
-    [InlineData("4 Down x")]
-    [InlineData("4 Down y")]
+    [InlineData("4 Home")]
+    [InlineData("4 Home x")]
+    [InlineData("4 Home y")]
     [InlineData("4 * f f")]
-    [InlineData("4 Down b F")]
-    [InlineData("4 Down x z 1")]
-    [InlineData("4 Down f f 1")]
-    [InlineData("4 Down f f W")]
-    [InlineData("4 Down f f 8")]
+    [InlineData("4 Home b F")]
+    [InlineData("4 Home x z 1")]
+    [InlineData("4 Home f f 1")]
+    [InlineData("4 Home f f W")]
+    [InlineData("4 Home f f 8")]
     public void Every_screen_shows_the_same_short_name_for_a_task(string keys)
     {
         var screen = Launch().Press(keys.Split(' ')).Screen();

@@ -18,7 +18,7 @@ internal static class BoardLegend
             Mark(Tone.Failed, "killed"), Mark(Tone.Changing, "reregistering"),
             Mark(Tone.Away, "inactive"), (Tone.Lost, "▒", "CPUs lost")),
         RowOf("history", (Tone.Running, "━ ⣿", "running services"), (Tone.Dim, "╌", "expected"),
-            (Tone.Running, "▆", "tasks hit"), (Tone.Accent, "▼", "your action")),
+            (Tone.Failed, "▆", "tasks hit"), (Tone.Accent, "▼", "your action")),
         RowOf("verdicts", (Tone.Running, "✓", "pass"), Mark(Tone.Lost, "weak: passed, with a flaw"),
             Mark(Tone.Failed, "fail"), Mark(Tone.Unreachable, "unclear"),
             Mark(Tone.Changing, "pending")),

@@ -41,7 +41,7 @@ internal sealed class KeyOverview(ConsoleApp app)
             var (key, canAct) = FindKey(main, app);
             var plantsBugs = main.Names is [SchedulerKeys.Process]
                 && app.Context.Sources.Demo is { IsFramework: true };
-            var verb = plantsBugs ? "plant a bug, or restart the demo" : main.Verb;
+            var verb = plantsBugs ? "plant a bug in the demo" : main.Verb;
             var cell = new TextLine()
                 .Add(canAct ? Tone.Key : Tone.Dim, key).PadTo(keyWidth).Add("  ")
                 .Add(canAct ? Tone.Text : Tone.Dim, verb);

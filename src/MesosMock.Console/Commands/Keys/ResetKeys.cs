@@ -28,12 +28,18 @@ internal static class ResetKeys
         var listed = unsaved.TakeLast(ListedMax)
             .Select(entry => $"{CheckText.WordOf(entry.State)}: {entry.Title}");
         var export = context.KeyOf(GlobalKeys.Export, context.Everywhere);
-        string[] lines =
+        List<string> lines =
         [
             $"This discards {Counts.Of(unsaved.Count, "failure")} that you have not exported:",
             .. listed.Select(line => $"  {line}"),
-            $"To export a test first, press Esc and then {export}.",
         ];
+
+        // A failure of an earlier cluster can be exported only as its replay.
+        if (unsaved.Intersect(context.Verdicts.Current).Any())
+        {
+            lines.Add($"To export a test first, press Esc and then {export}.");
+        }
+
         context.Ask(ClusterActions.Reset, accept =>
             new Question("start a fresh cluster", string.Join('\n', lines), accept)
             {

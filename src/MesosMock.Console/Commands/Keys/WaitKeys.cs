@@ -45,7 +45,9 @@ internal static class WaitKeys
                 .Finish();
         }
 
-        return Hint(key, isOfRatio ? "end the ratio" : "end it");
+        // An undo brings the earlier value back, which may be another ratio.
+        var verb = isLastAction && wait.Change == ActiveChangeKind.Ratio ? "undo" : "end";
+        return Hint(key, isOfRatio ? $"{verb} the ratio" : $"{verb} it");
     }
 
     private static string EffectOn(StoryWait wait) => wait.ReturningAgents switch
