@@ -292,9 +292,12 @@ internal sealed class AgentsPane : TablePane<AgentView>
     /// <summary>The amounts, after a bar if there is room for both.</summary>
     private static void WriteUse(AgentLoad load, string unit, TextLine line)
     {
+        var text = load.Taken > 0
+            ? $"{AgentLoad.TextOf(load.Free)}{unit} free"
+            : load.UseText + unit;
+
         // The widest amount decides, so that the bar does not come and go.
-        var text = load.UseText + unit;
-        var widest = $"{load.Total:0.0}/{load.Total:0.#}{unit}";
+        var widest = $"{load.Total:00.0}/{load.Total:0.#}{unit}";
         if (BarColumns + 1 + Math.Max(text.Length, widest.Length) <= line.Room)
         {
             load.WriteUse(line, BarColumns);

@@ -82,7 +82,7 @@ public sealed class EmulationConsoleTests
 
         Assert.Equal(Shortage, Assert.Single(console.Answers).Line);
         Assert.Contains("▒▒ 0 cpu free", console.Screen());
-        Assert.Contains("▒▒ 100%", console.Press("3").Screen());
+        Assert.Contains("▒▒ 0 free", console.Press("3").Screen());
         console.Press("u").Refresh();
         Assert.DoesNotContain("▒▒", console.Screen());
     }
