@@ -86,8 +86,10 @@ internal sealed class OffersPane : TablePane<OfferRow>
     {
         if (selection.Offers is [var offer, ..])
         {
+            // The board's offer may have ended while another pane was open.
             _hasUserChosen = true;
-            Model.SelectKey(KeyOf(new OfferRow(offer)));
+            _waitsOn = KeyOf(FindNewest(new OfferRow(offer)));
+            Model.SelectKey(_waitsOn.Value);
         }
     }
 

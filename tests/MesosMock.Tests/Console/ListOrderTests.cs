@@ -41,6 +41,27 @@ public sealed class ListOrderTests
         new BoardConsole(new(3)).Press("3").Screen);
 
     [Fact]
+    public void All_agents_have_a_bar_for_their_memory_or_none_has()
+    {
+        var console = new BoardConsole(new(3)).Act("agents add").Press("3");
+
+        for (var width = 76; width <= 90; width++)
+        {
+            console.Terminal.Resize(width, 24);
+            var bars = Regex.Count(console.Screen, @"· [\d.]+/\d+ GB");
+            Assert.True(bars is 0 or 4, console.Screen);
+        }
+    }
+
+    [Fact]
+    public void Offers_open_on_an_outstanding_offer_if_that_of_the_board_has_ended()
+    {
+        var console = new BoardConsole(new(3)).Press("3").Act("offers rescind all", 0).Wait(2);
+
+        Assert.Matches("▸.* S0 .* outstanding", console.Press("5").Screen);
+    }
+
+    [Fact]
     public void Outstanding_offers_come_first_and_the_cursor_follows_its_agent()
     {
         var console = new BoardConsole(new(3)).Press("5 Home Down");
