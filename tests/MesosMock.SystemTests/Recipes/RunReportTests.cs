@@ -29,7 +29,7 @@ public sealed class RunReportTests
             """,
             exitCode: 0,
             @"2 verdicts: 2 fail fail #\d+ fail task web-1.1: .* fail replay of "
-                + @"force FAILED .*\(cluster 2\).* report: run.html ran .* tasks: 6 launched");
+                + @"fail task .*\(cluster 2\).* report: run.html ran .* tasks: 6 launched");
 
     [FactWith("python3")]
     public Task A_killed_run_leaves_a_page_whose_scenario_and_command_repeat_the_failure() =>

@@ -75,7 +75,7 @@ public sealed class ConsoleSessionTests
         // A framework whose process is suspended keeps its offers.
         using var stop = Process.Start("kill", ["-STOP", $"{node.Id}"]);
         await screen.PressAsync("5");
-        _ = await screen.WaitForMatchAsync(@"▸ \w{4}-O\d");
+        _ = await screen.WaitForMatchAsync(@"▸ \w{4}-O\d.* outstanding");
         await screen.PressAsync("x", "r");
         await screen.WaitForAsync("rescinded");
         using var go = Process.Start("kill", ["-CONT", $"{node.Id}"]);

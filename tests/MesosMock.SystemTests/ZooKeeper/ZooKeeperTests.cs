@@ -215,13 +215,13 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
         relay.IsDown = true;
         await UntilAsync("");
-        await UntilLoggedAsync("is not connected");
-        var (told, connections) = (_log.Count("is not connected"), relay.Connections);
+        await UntilLoggedAsync("is away");
+        var (told, connections) = (_log.Count("is away"), relay.Connections);
         Update(group, "b c");
         await Patience.UntilAsync(
             () => Task.FromResult(relay.Connections < connections + 2 ? "more attempts" : null));
 
-        Assert.Equal(told, _log.Count("is not connected"));
+        Assert.Equal(told, _log.Count("is away"));
         relay.IsDown = false;
         await UntilAsync("b c");
         await UntilLoggedAsync("has expired");
@@ -242,7 +242,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
         await UntilAsync("a b");
         Assert.Equal(before[0], (await server.AskAsync("nodes", _path))[0]);
-        Assert.Equal(0, _log.Count("is not connected"));
+        Assert.Equal(0, _log.Count("is away"));
     }
 
     [FactWithZooKeeper]
