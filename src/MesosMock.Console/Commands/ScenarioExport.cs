@@ -53,13 +53,13 @@ internal static class ScenarioExport
     public static Form FormOf(StoryChoice story, ConsoleContext context)
     {
         var help = $"{OneStory}, or {WholeRun} for every failure so far";
-        FormField[] fields = [CreateFileField(), new("which failures", help, OneStory)];
+        FormField[] fields = [CreateFileField(), new("failures to export", help, OneStory)];
         return new Form($"export as a test: {story.Title}", fields, texts =>
         {
             var scope = texts[1].ToLowerInvariant();
             if (scope is not (OneStory or ReleasedOneStory or WholeRun))
             {
-                context.Refuse($"which failures: type \"{OneStory}\" or \"{WholeRun}\"");
+                context.Refuse($"failures to export: type \"{OneStory}\" or \"{WholeRun}\"");
                 return;
             }
 

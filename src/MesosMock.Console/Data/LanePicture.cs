@@ -86,9 +86,9 @@ internal sealed class LanePicture(
         Explain(BarKind.Changing, "starts");
         line.In(Tone.Failed).Add(FailureSign).Add(Tone.Dim, " fails  ");
         line.In(Tone.Away).Add(EndSign).Add(Tone.Dim, " ends  ");
-        Explain(BarKind.Missing, "missing");
+        Explain(BarKind.Missing, "= missing");
         Explain(BarKind.Away, "unreachable");
-        Explain(BarKind.Twice, "runs twice");
+        Explain(BarKind.Twice, "= runs twice");
         return line.Finish();
 
         void Explain(BarKind kind, string word) =>

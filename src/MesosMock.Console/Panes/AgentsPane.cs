@@ -133,7 +133,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         switch (index)
         {
             case 0:
-                line.Add(row.Hostname).Add("  ").Add(row.Ip).Add(':').Add(row.Port);
+                line.Add(row.Hostname).Add(" at ").Add(row.Ip).Add(':').Add(row.Port);
                 line.Add("  ");
                 WriteState(row, line);
                 if (row.Status is AgentStatus.Unreachable or AgentStatus.Disconnected)

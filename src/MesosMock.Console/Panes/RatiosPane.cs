@@ -194,9 +194,9 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     {
         var value = _values.TextOf(row);
         var duration = first == DurationField ? "30s" : "";
-        var span = $"such as 30s or 5m, then back to {_values.LastingOf(row)}; empty: no end";
+        var span = $"such as 30s or 5m, then back to {_values.LastingOf(row)}";
         List<FormField> fields =
-            [CreateValueField(row, value), new("for how long", span, duration)];
+            [CreateValueField(row, value), new("duration (empty: no end)", span, duration)];
         if (_values.ProposeInterval(row) is { } every)
         {
             var help = "how often the ratio also hits the running services; empty: only jobs";

@@ -135,7 +135,12 @@ internal static class CommandEntries
             return entry;
         }
 
-        return new() { Kind = JournalKind.Operator, Type = command.GetType().Name };
+        return new()
+        {
+            Kind = JournalKind.Operator,
+            Type = command.GetType().Name,
+            Detail = command is Command.Reconfigure ? "(the mock has applied its settings)" : null,
+        };
     }
 
     private static string? NameOf(FrameworkId? frameworkId, Simulator simulator) =>

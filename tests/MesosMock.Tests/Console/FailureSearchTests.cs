@@ -116,7 +116,7 @@ public sealed class FailureSearchTests
         }
 
         Assert.Matches(
-            "(?s)tasks that get TASK_FAILED.*in percent.*how long.*repeat on services every",
+            "(?s)tasks that get TASK_FAILED.*in percent.*duration.*repeat on services every",
             console.Press("R").Screen());
     }
 

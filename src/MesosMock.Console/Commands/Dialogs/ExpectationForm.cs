@@ -51,7 +51,7 @@ internal static class ExpectationForm
         var limit = FrameworkDesign.FormatTimeout(statedLimit ?? expectation.Timeout);
         var runTimeHelp = view.Options.RunsTasks
             ? "real tasks finish by themselves; after this time, a ratio or a rule may end them"
-            : "such as 5s, or never to keep them running; the configuration can exempt tasks";
+            : "such as 5s, or never to keep them running; a [[task_rule]] overrides this";
         return
         [
             new(RunTimes.Key, new(
@@ -92,11 +92,11 @@ internal static class ExpectationForm
             "yes if it kills or copies running tasks by design, as in an upgrade",
             WordOf(stated.ReplacesHealthyTasks))),
         new(FrameworkDesign.UnreachableWaitKey, new(
-            "delay to replace unreachable",
+            "replaces unreachable after",
             "how long it waits before it replaces an unreachable task, such as 5m",
             stated.UnreachableWait is { } wait ? DurationText.Format(wait) : NotStated)),
         new(FrameworkDesign.GangSizeKey, new(
-            "tasks restarted per failure",
+            "tasks it restarts together",
             "how many tasks it restarts when one fails, including that one",
             stated.GangSize is { } size ? $"{size}" : NotStated)),
         new(FrameworkDesign.CalmTimeKey, new(

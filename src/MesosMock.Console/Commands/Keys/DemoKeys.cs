@@ -18,7 +18,7 @@ internal static class DemoKeys
         var plant = demo.Bugs.Select((bug, place) =>
             new MenuEntry((char)(Remove + 1 + place), $"it {bug.Text}", () => Plant(bug))
             {
-                Note = $"then press {KeysOf(bug, context)}",
+                Note = $"triggered by {KeysOf(bug, context)}",
                 Help = $"Restarts the demo framework with --bug {bug.Name}.",
             });
         var remove = new MenuEntry(Remove, "remove the bug", () => Plant(bug: null))

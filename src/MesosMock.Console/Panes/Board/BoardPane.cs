@@ -325,7 +325,7 @@ internal sealed class BoardPane : Pane
     {
         if (_agents.Troubled.Count > 0)
         {
-            return HintOf(_troubleKey, "to find trouble");
+            return HintOf(_troubleKey, "for the next problem");
         }
 
         var isOnCell = Cursor.Agent is not null && layout.Size == AgentSize.Cell;

@@ -293,7 +293,7 @@ internal sealed class FaultShortcut(
         new(
             new ActionInfo(
                 "tasks stick",
-                "stall task in staging",
+                "stall task's next start",
                 "Keeps the task in TASK_STAGING: a slow pull.")
             {
                 StoryTitle = (targets, _) => $"stall the start of {targets}",

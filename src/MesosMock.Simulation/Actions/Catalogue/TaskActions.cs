@@ -26,7 +26,7 @@ internal sealed class TaskAction(ActionInfo info)
         new(new ActionInfo(
             ForceName,
             "fail or drop task…",
-            "Sends a status update with exactly this state. A terminal state ends the task.")
+            "Sends a status update with the state that you choose. A terminal state ends the task.")
         {
             Role = ActionRole.Failure,
             StoryTitle = (targets, line) => line.Arguments.State(State) switch
