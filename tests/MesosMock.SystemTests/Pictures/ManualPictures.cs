@@ -29,7 +29,9 @@ internal static class ManualPictures
             File.WriteAllText(PathOf(name), picture);
         }
 
-        var tabs = Regex.Escape(LinesOf(picture)[TabsLine]);
+        // The tab of Lint comes with the first finding, which a slow computer can cause.
+        var steady = LinesOf(picture)[TabsLine].Replace(" 9 Lint", "");
+        var tabs = Regex.Escape(steady).Replace(@"\ 0\ ", @"( 9 Lint)? 0 ");
         var missing = FindMissing(File.ReadAllText(PathOf(name)), [.. patterns, tabs]);
         Assert.True(missing is null, $"{name} is stale, and {Variable}=1 renews it: {missing}");
     }
