@@ -73,8 +73,31 @@ internal sealed class StartState
         // Real tasks may yet finish, so their number is stated only where a surplus is the bug.
         var mayBeJobs = _view.Options.RunsTasks && main.Judgement?.Problem?.Damage != Damage.Twice;
         IsExact = isSame && work.Services > 0 && isComplete && !mayBeJobs;
-        Work = work with { Running = running, MayGrow = !IsExact };
+        var added = IsExact ? CountAddedBefore(stories[0]) : 0;
+        Work = work with
+        {
+            Running = running - added,
+            Services = work.Services - added,
+            MayGrow = !IsExact,
+        };
         Time = work.StartTime;
+    }
+
+    /// <summary>A fresh framework lacks the tasks that it has added at earlier failures.</summary>
+    private int CountAddedBefore(ActionStory first)
+    {
+        var services = first.Work?.Services ?? 0;
+        var fresh = services;
+        foreach (var story in _view.Stories.TakeWhile(story => story != first).Reverse())
+        {
+            if (story is { Judgement.Weakness: { Kind: ProblemKind.AppGrown } grown, Work: { } had }
+                && had.Services + grown.Found - grown.Expected == fresh)
+            {
+                fresh = had.Services;
+            }
+        }
+
+        return services - fresh;
     }
 
     private void ReadJobs(List<ActionStory> stories, ActionStory main)

@@ -377,6 +377,11 @@ internal sealed partial class FlawedFramework(
         }
 
         _ends++;
+        if (Traits.AddsAtFailure is { } nameOf && status.State == TaskState.Failed)
+        {
+            _slots.Add(new WorkSlot(nameOf(_ends)));
+        }
+
         slot.Failures++;
         slot.Pause = Traits.Backoff?.Invoke(slot.Failures) ?? slot.Pause;
         ExitIf(_ends == 2 && Has(Bug.CrashesAtSecondEnd));

@@ -55,6 +55,9 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>When the framework's user adds a further service; null for never.</summary>
     public (double At, string Work)? Deploys { get; init; }
 
+    /// <summary>The work that the framework adds at its n-th failed task; null for none.</summary>
+    public Func<int, string>? AddsAtFailure { get; init; }
+
     /// <summary>The work whose task the framework also kills when it finds its first stray; null
     /// for none.</summary>
     public string? KillsBesideStray { get; init; }

@@ -41,11 +41,11 @@ public sealed class AfterRecoveryTests
     }
 
     [Fact]
-    public void A_task_that_is_added_before_the_recovery_is_one_too_many()
+    public void Another_app_that_is_added_before_the_recovery_is_no_problem()
     {
         Launch("db.1", offer: 3);
 
-        Assert.Contains("3 tasks running, not 2", AwaitSteady());
+        Assert.Equal("", AwaitSteady());
     }
 
     [Theory]

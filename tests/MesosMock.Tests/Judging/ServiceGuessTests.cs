@@ -55,7 +55,7 @@ public sealed class ServiceGuessTests
 
     [Theory]
     [InlineData(2, "Pass")]
-    [InlineData(20, "Fail WorkTwice")]
+    [InlineData(20, "Weak AppGrown")]
     public void A_framework_that_has_just_launched_its_services_may_add_more(
         int pause, string expected) => AssertOutcome(
         expected,

@@ -173,7 +173,7 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(RollingBug.None, "Pass")]
-    [InlineData(RollingBug.WaitsForKillOfUnreachable, "Fail")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "Weak")]
     public void A_test_judges_an_upgrade_that_begins_during_its_recovery(
         RollingBug bug, string expected)
     {

@@ -70,12 +70,13 @@ public sealed class WaitRestartTests
     [Fact]
     public void The_story_of_an_action_has_the_baseline_that_a_wait_has_learned()
     {
-        var run = new ScriptedRun().Play(Start);
+        var run = new ScriptedRun().Play("launch web.1; wait 30; launch web.2");
         Assert.True(run.Hand.Ask(Steady).HasRecovered);
 
-        run.Play("fail web.1; launch web.3 db.4; wait 10");
+        // By itself, the story would take so slow a framework as still starting.
+        run.Play("fail web.1; launch web.3 web.4; wait 10");
 
-        Assert.Equal("Open TooManyTasks", run.Outcome);
+        Assert.Equal("Open AppGrown", run.Outcome);
     }
 
     private static void MarkGone(ScriptedRun run, string task)

@@ -494,7 +494,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private async Task<bool> TryStepsAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
     {
-        _results.Add(await bed.PlayAsync(assumptions, steps));
+        _results.Add(await bed.PlayAsync(assumptions with { CountsServices = true }, steps));
         foreach (var (step, source) in LastRun.Steps.Zip(steps))
         {
             if (source.AwaitsFirstTask && step.Verdict == Verdict.Pass)

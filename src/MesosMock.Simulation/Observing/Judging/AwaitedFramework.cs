@@ -51,7 +51,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             // The stories' judge takes the baseline for this action.
             Judge = null;
         }
-        else if (HasNewWorkload())
+        else if (HasNewWorkload() || HasOutdatedBaseline())
         {
             Judge?.AssumeBaseline(judges.IsSmallEnoughForCensus, earlierReplicas: 0);
         }
@@ -180,7 +180,9 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             // action: the test may restart its framework, and the configuration may have faults.
             _isDisturbed = true;
         }
-        else if (HasNewWorkload() && isStable)
+
+        // An app that has grown at a failure stays weak until the next action.
+        if (HasNewWorkload() && isStable && judge.Steady is { HasGrownAtFailure: false })
         {
             var tasks = Counts.Of(judge.LearnBaseline().Replicas, "task");
             judge.Evidence.Notes = [$"that it meant to change its workload to {tasks}"];
@@ -188,15 +190,21 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     }
 
     private bool HasNewWorkload() => !_isDisturbed && !AreStoriesOpen
-        && (Judge?.Problem ?? Judge?.Suspicion) is { Guess: Guess.SameTasks, Found: > 0 };
+        && (Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 }
+            || Judge?.Steady is { Growth: not null });
+
+    /// <summary>Whether the next failure needs a new baseline, although no wait does.</summary>
+    private bool HasOutdatedBaseline() => !_isDisturbed && !AreStoriesOpen
+        && HealthyJudge is { Suspicion.Guess: Guess.SameTasks } or { Steady.HasNewApp: true };
 
     /// <summary>Chooses the framework that a wait for steady refers to. One mock may serve several
     /// tests in turn, each with its own framework.</summary>
     private void ChooseFramework()
     {
         // Jobs need no learning, and only the judge of the stories knows which of them were hit.
+        // Nor would a new judge know that an app has grown.
         var ofStories = AreStoriesOpen ? judges.All.FirstOrDefault() : null;
-        if (ofStories is { HasJobs: true, Steady.Replicas: 0 })
+        if (ofStories is { HasJobs: true, Steady.Replicas: 0 } or { Steady.Growth: not null })
         {
             KeepBaselineOf(ofStories);
         }

@@ -92,6 +92,21 @@ internal sealed class ExpectedWork(
         return ofServices ?? ofHistory ?? eviction;
     }
 
+    /// <summary>The tasks of each service that ran more than once at the last examination, the
+    /// oldest first.</summary>
+    public List<ClusterTask[]> ListCopies(TaskSurvey tasks)
+    {
+        var named = _copies is null ? baseline.AllCopies : [_copies.Tasks];
+        if (named is [])
+        {
+            return baseline.HasKeptCopy ? [TaskSuccession.FindReturnedCopy(tasks.Services)] : [];
+        }
+
+        var byId = tasks.Services.ToLookup(task => task.Id.Value);
+        var groups = named.Select(ids => ids.SelectMany(id => byId[id]));
+        return [.. groups.Select(group => group.OrderBy(task => task.LaunchedAt).ToArray())];
+    }
+
     /// <summary>What the judge could not verify about the framework's work, although it found no
     /// problem.</summary>
     public IEnumerable<string> FindUnverified()

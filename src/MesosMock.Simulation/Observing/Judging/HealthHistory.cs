@@ -174,6 +174,10 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="Judgement.Weakness"/>
     public Problem? Weakness { get; init; }
 
+    /// <summary>A copy that has ended, but later than a story's pass allows; null for none.
+    /// </summary>
+    public Problem? LongCopy { get; init; }
+
     /// <inheritdoc cref="Judge.Suspicion"/>
     public Problem? Suspicion { get; init; }
 
@@ -228,6 +232,7 @@ internal sealed record Poll(TimeSpan At)
             && Doubt?.Kind == earlier.Doubt?.Kind
             && Problem?.AtWorst?.Kind == earlier.Problem?.AtWorst?.Kind
             && Weakness?.Kind == earlier.Weakness?.Kind
+            && LongCopy?.Found == earlier.LongCopy?.Found
             && Suspicion?.Kind == earlier.Suspicion?.Kind
             && WatchesJobs == earlier.WatchesJobs
             && LacksExitCode == earlier.LacksExitCode

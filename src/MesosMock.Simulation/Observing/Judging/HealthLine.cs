@@ -339,7 +339,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
         // Without a failure, the framework may run other tasks and call more often as it likes.
         var isChoice = problem is { Guess: Guess.SameTasks } or { Kind: ProblemKind.CallFlood };
-        if (isChoice && !_isOwnDisturbed)
+        if ((isChoice || _own.Steady is { Growth: not null }) && !_isOwnDisturbed)
         {
             _own = BeginJudge(settings, isSmall);
         }

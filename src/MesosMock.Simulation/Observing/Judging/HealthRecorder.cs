@@ -26,9 +26,13 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
     /// <summary>The time since the last poll, if nothing has hindered the framework in it.
     /// </summary>
     public TimeSpan Unhindered =>
-        history.Last is { Doubt: null, Problem: not { Damage: Damage.Dead } } last
-            ? Durations.Max(TimeSpan.Zero, _poll.At - last.At - _poll.Lost)
-            : TimeSpan.Zero;
+        history.Last is { Doubt: null, Problem: not { Damage: Damage.Dead } } ? Ran : TimeSpan.Zero;
+
+    /// <summary>The time since the last poll in which the framework and the mock could run.
+    /// </summary>
+    public TimeSpan Ran => history.Last is { } last
+        ? Durations.Max(TimeSpan.Zero, _poll.At - last.At - _poll.Lost)
+        : TimeSpan.Zero;
 
     /// <inheritdoc cref="PollSource.Skip"/>
     public void Skip(TimeSpan span) => _source.Skip(span);
@@ -82,6 +86,7 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
             LintError = _source.FindLintError(judge.Framework.Info.Name),
             Unverified = isSteady ? judge.Evidence.OfLastPass : [],
             Weakness = judge.Weakness,
+            LongCopy = judge.Clocks.FindCopyOver(Limits.TimeForPass(judge.Design)),
             Suspicion = judge.Suspicion,
             PatienceLeft = judge.Jobs.PatienceLeft,
             WatchesJobs = judge.Jobs.IsWatching,

@@ -72,6 +72,8 @@ internal sealed class Judge
 
     public JobJudge Jobs { get; }
 
+    public ProblemClocks Clocks { get; private set; } = new();
+
     /// <summary>The present on the time scale of <see cref="History"/>.</summary>
     public TimeSpan Now => _recorder.Now;
 
@@ -98,7 +100,7 @@ internal sealed class Judge
 
     /// <summary>Whether the framework has lost a task or its stream since it was last
     /// steady.</summary>
-    public bool HasMetFailure => Framework.ReregisteredAt > _excuses.SteadyAt || Lost.Any();
+    public bool HasMetFailure => HasResubscribed || Lost.Any();
 
     /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>
     public Problem? Problem { get; private set; }
@@ -119,7 +121,7 @@ internal sealed class Judge
         HasStatedHealth || HasEnded || Steady is null ? null : Unhealthy ?? Steady.Suspicion;
 
     /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness => Jobs.Weakness ?? _needlessKill;
+    public Problem? Weakness => Jobs.Weakness ?? _needlessKill ?? Clocks.UnkilledCopy;
 
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
@@ -147,6 +149,8 @@ internal sealed class Judge
     /// <summary>How long the framework's stream and services have stayed the same.</summary>
     public TimeSpan UnchangedFor => Now - _changedAt;
 
+    private bool HasResubscribed => Framework.ReregisteredAt > _excuses.SteadyAt;
+
     private bool IsQueue => Expectation is { IsKindKnown: true, Kind: FrameworkKind.Queue };
 
     private bool IsIdle => Expectation is { IsKindKnown: true, Kind: FrameworkKind.Idle };
@@ -170,6 +174,7 @@ internal sealed class Judge
     {
         Expected = expected;
         _needlessKill = null;
+        Clocks.ForgetEnded();
         UpdateExpectation();
         Jobs.BeginTest(ExpectsWholeJob);
         if (learnsAnew)
@@ -206,6 +211,12 @@ internal sealed class Judge
             _needlessKill = null;
         }
 
+        // Amid a recovery the earlier stories go on, and need their record.
+        if (!Expected.IsOneTest && Problem is null or { Kind: ProblemKind.RecentChange })
+        {
+            Clocks.ForgetEnded();
+        }
+
         if (givesWork && Problem is not { IsOfHealthyTask: true })
         {
             _healthy.AllowReplacing();
@@ -237,7 +248,9 @@ internal sealed class Judge
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
     /// <param name="earlierReplicas">A number of replicas that the framework may want to reach
     /// again.</param>
-    public void AssumeBaseline(bool learnsWork, int earlierReplicas)
+    /// <param name="earlier">The baseline of the judge that this one replaces; null for none.
+    /// </param>
+    public void AssumeBaseline(bool learnsWork, int earlierReplicas, WorkComparison? earlier = null)
     {
         if (Design.Replicas is null)
         {
@@ -253,12 +266,19 @@ internal sealed class Judge
             ? SetBaselineAmidStory(learnsWork)
             : SetBaseline(learnsWork);
 
-        // A recent launch that only restored the replica count is no sign of scaling up.
-        var isComplete = before is { MayGrow: false } && steady.Replicas <= before.Replicas;
+        earlier ??= before;
+        if (earlier is not null && !steady.IsStated)
+        {
+            steady.DiscountKeptCopies(earlier);
+        }
+
+        // A recent launch that has answered a failure is no sign of scaling up.
+        var isComplete = earlier is { MayGrow: false, HasNewApp: false }
+            && (steady.Replicas <= earlier.Replicas || earlier.HasGrownAtFailure);
         var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
         if (!IsWorkStated)
         {
-            steady.AllowsNewWork = true;
+            steady.IsAssumed = true;
             steady.MayGrow = steady.Replicas == 0
                 || steady.Replicas < earlierReplicas
                 || realAge < Steadiness.LearningTime
@@ -318,6 +338,7 @@ internal sealed class Judge
             Jobs.Account.Waits.OnHindered();
         }
 
+        FollowProblems(isPresent: absence is null, host);
         if (absence is null)
         {
             NoteUndone();
@@ -328,7 +349,7 @@ internal sealed class Judge
             _excuses.ProblemBefore = null;
             OnSteady();
             var hasOnlyJobs = (HasJobs || IsQueue) && Steady is { Replicas: 0 };
-            Evidence.Collect(_workload, _tasks, hasOnlyJobs);
+            Evidence.Collect(_workload, _tasks, hasOnlyJobs, Clocks.HasUntestedCopy);
         }
 
         _recorder.Write(this);
@@ -476,10 +497,12 @@ internal sealed class Judge
         }
 
         workload.TakesCensus = TakesCensus;
+        workload.Baseline.ForbidsMore = Expected.CountsServices;
         FollowUpgrades(workload.Baseline);
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
         var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
         _workProblem = workProblem;
+        workload.Baseline.NoteGrowth(isAmidFailure: _recorder.IsInFailure || HasResubscribed);
         var harm = TrackHarm(workload.Baseline, workProblem);
         if (harm is { IsFinal: false })
         {
@@ -566,7 +589,7 @@ internal sealed class Judge
             return null;
         }
 
-        var harm = _healthy.Poll(_presence, _tasks, baseline.Copies);
+        var harm = _healthy.Poll(_presence, _tasks, baseline.PossibleCopies);
         if (harm is not { Guess: not Guess.None } || !HasStatedHealth)
         {
             return harm;
@@ -658,8 +681,42 @@ internal sealed class Judge
         return doubt is null && mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : doubt;
     }
 
+    private void FollowProblems(bool isPresent, HostFacts host)
+    {
+        var copies = _workload?.ListCopies(_tasks).FindAll(tasks => tasks.Length > 1) ?? [];
+        var canKill = copies is not [] && isPresent && !_simulator.Observers.TimeLimits.AreOff
+            && FindDoubt(new(ProblemKind.WorkTwice, Name), host) is null;
+        Clocks.FollowCopies(copies, Now, _recorder.Ran, canKill);
+
+        // The further tasks of a framework that keeps its copies are no sign of its start.
+        Steady?.MayGrow &= Clocks.UnkilledCopy is null;
+        if (isPresent)
+        {
+            Clocks.FollowMissing(FindMissing(), Now);
+        }
+    }
+
+    /// <summary>The ended tasks for whose replacements the time limit runs.</summary>
+    private IEnumerable<ClusterTask> FindMissing()
+    {
+        if (_workProblem is not { Damage: Damage.Lost })
+        {
+            return [];
+        }
+
+        Problem?[] problems = [_workProblem, Jobs.Problem];
+        var names = problems.SelectMany(one => one is { AtWorst: null } ? one.Tasks : [])
+            .ToHashSet();
+        var named = Framework.Succession.Ended
+            .Where(task => names.Contains(task.Id.Value) || names.Contains(task.Info.Name));
+        var services = Lack > 0 ? Framework.Succession.Open.Where(IsService) : [];
+        return named.Union(services).Where(task => task.OverAt >= _excuses.SteadyAt);
+    }
+
     private WorkComparison SetBaseline(bool learnsWork)
     {
+        Clocks = new();
+
         // Before the first action, nothing has given the framework a reason to kill a task.
         if (_simulator.Observers.Failures.IsEmpty
             && Framework.CompletedTasks.Any(task => task.IsKillAsked))

@@ -132,7 +132,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
             or ProblemKind.JobGivenUp => Damage.Lost,
         ProblemKind.WorkTwice or ProblemKind.TooManyTasks or ProblemKind.HealthyTaskCopied
             or ProblemKind.WorkFinishedTwice or ProblemKind.JobNotOver
-            or ProblemKind.JobRepeated => Damage.Twice,
+            or ProblemKind.JobRepeated or ProblemKind.AppGrown or ProblemKind.CopyLasted
+            or ProblemKind.CopyNotKilled => Damage.Twice,
 
         // An unmet statement names tasks only if they are known to do the same work.
         ProblemKind.Unhealthy or ProblemKind.ProbeFailed when Tasks is not [] => Damage.Twice,
@@ -145,6 +146,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public string? DecidingKey => Guess switch
     {
         _ when Kind == ProblemKind.ReplacementUncertain => FrameworkDesign.HealthyKey,
+        _ when Kind == ProblemKind.CopyLasted => FrameworkDesign.TimeoutKey,
         Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,
         Guess.RunsJobsOnce => FrameworkDesign.RepeatsJobsKey,
         Guess.KeepsHealthyTasks => FrameworkDesign.ReplacesHealthyTasksKey,
@@ -220,6 +222,9 @@ internal enum ProblemKind
     UpgradeUnfinished,
     FewerAfterKills,
     ReplacementUncertain,
+    AppGrown,
+    CopyLasted,
+    CopyNotKilled,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>

@@ -15,6 +15,7 @@ internal static class JudgementText
     public const string Noticed = "that the failure has reached it";
     public const string ReplacesUnreachable = "that it replaces tasks which stay unreachable";
     public const string KeepsUnhealthy = "that it means to keep its unhealthy tasks";
+    public const string KillsCopy = "that it kills a duplicate (a failure ended one first)";
     public const string Slow = "recovered, but slowly";
     public const string AllowedExit = "its process has exited, as it may after this failure";
 
@@ -51,8 +52,8 @@ internal static class JudgementText
     {
         return problem?.Guess switch
         {
-            _ when problem?.Kind is ProblemKind.UpgradeUnfinished or ProblemKind.FewerAfterKills =>
-                [],
+            _ when problem?.Kind is ProblemKind.UpgradeUnfinished or ProblemKind.FewerAfterKills
+                or ProblemKind.AppGrown => [],
             Guess.MayKeepTasks => Advise(
                 "may keep unhealthy tasks",
                 $"{FrameworkDesign.HealthyKey} = \"count(task(healthy=false)) == 0 and "
@@ -79,9 +80,12 @@ internal static class JudgementText
     }
 
     /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
-    public static string OfWeakness(Problem weakness) => weakness.DecidingKey is { } key
-        ? $"{Of(weakness)}; if that is intended, set {key}"
-        : $"{Of(weakness)}; that may be its design";
+    public static string OfWeakness(Problem weakness) => weakness switch
+    {
+        { DecidingKey: { } key } => $"{Of(weakness)}; if that is intended, set {key}",
+        { Kind: ProblemKind.CopyNotKilled } => Of(weakness),
+        _ => $"{Of(weakness)}; that may be its design",
+    };
 
     /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>
     public static string Join(string sentence, IEnumerable<string> clauses) =>
@@ -136,6 +140,11 @@ internal static class JudgementText
                 $"an upgrade is unfinished: {problem.Found} of {problem.Expected} tasks are old",
             ProblemKind.FewerAfterKills => $"{running}, perhaps after a rolling restart",
             ProblemKind.ReplacementUncertain => $"{problem.Detail} runs in place of {tasks}",
+            ProblemKind.AppGrown => $"{(problem.Detail is "" ? name : problem.Detail)} grew from "
+                + $"{problem.Expected:N0} to {found}",
+            ProblemKind.CopyLasted => $"{tasks} had a duplicate for {problem.Found:0} s",
+            ProblemKind.CopyNotKilled =>
+                $"{tasks} had a duplicate for {problem.Found:0} s; only a failure ended that",
             ProblemKind.JobNotOver => "it still has tasks",
             ProblemKind.NoExit => "its work is done, and it does not exit",
             ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",

@@ -98,6 +98,7 @@ internal sealed class Judges(Simulator simulator)
         foreach (var watched in _watched.Where(watched => watched.Judge != shared))
         {
             var framework = watched.Judge.Framework;
+            var earlier = watched.Judge.Steady;
             var expected = SettingsOf(framework);
             var isKeptForWaits = watched.Judge == Awaited.Judge;
             if (watched.HasFailed || isKeptForWaits || expected != watched.Judge.Expected)
@@ -106,7 +107,8 @@ internal sealed class Judges(Simulator simulator)
             }
 
             watched.HasFailed = false;
-            watched.Judge.AssumeBaseline(learnsWork && takesCensus, watched.ReplicasAtFailure);
+            watched.Judge.AssumeBaseline(
+                learnsWork && takesCensus, watched.ReplicasAtFailure, earlier);
             watched.RestartLimit();
         }
 
@@ -186,15 +188,21 @@ internal sealed class Judges(Simulator simulator)
     /// <summary>Handles a delayed effect of an earlier action. A framework gets more time to
     /// recover only if it reacted to the previous effect.</summary>
     /// <param name="wasIdle">Whether no story was open before the effect.</param>
-    public void OnEffect(bool wasIdle)
+    /// <param name="mayRepeat">Whether the cause fires again and again. It then gives no more time
+    /// to the problems that are there already.</param>
+    public void OnEffect(bool wasIdle, bool mayRepeat = false)
     {
         foreach (var watched in _watched)
         {
             var problem = watched.Judge.Problem;
             var hasReacted = problem is not null && (problem.IsSettling || watched.HasProgressed);
-            if (wasIdle || hasReacted)
+            if (wasIdle || (hasReacted && !mayRepeat))
             {
                 watched.RestartLimit();
+            }
+            else if (hasReacted)
+            {
+                watched.OnRepeatedHit();
             }
         }
     }
@@ -301,6 +309,7 @@ internal sealed class Judges(Simulator simulator)
             watched.IsAway = false;
         }
 
+        watched.FollowOldestProblem();
         var limits = simulator.Observers.TimeLimits;
         var since = limits.AreOff ? watched.Since : Durations.Max(watched.Since, limits.OnSince);
         var question = new RecoveryQuestion(since, limits.OfStories, VerdictPolicy.WholeFailure);
@@ -329,6 +338,7 @@ internal sealed class Judges(Simulator simulator)
         private (long Launches, string? Stream) _progress = ProgressOf(judge);
 
         private (int Count, ClusterTask? Example) _servicesAtFailure;
+        private TimeSpan _hitAt;
 
         public Judge Judge { get; set; } = judge;
 
@@ -362,6 +372,22 @@ internal sealed class Judges(Simulator simulator)
         {
             Since = Judge.Now;
             _progress = ProgressOf(Judge);
+        }
+
+        public void OnRepeatedHit()
+        {
+            _hitAt = Judge.Now;
+            _progress = ProgressOf(Judge);
+            Since = Durations.Max(Since, Judge.Clocks.OldestSince ?? _hitAt);
+        }
+
+        /// <summary>Once the oldest problem has ended, the limit is that of the next one.</summary>
+        public void FollowOldestProblem()
+        {
+            if (Judge.Clocks.OldestSince is { } oldest)
+            {
+                Since = Durations.Max(Since, Durations.Min(oldest, _hitAt));
+            }
         }
 
         private static (long Launches, string? Stream) ProgressOf(Judge judge) =>

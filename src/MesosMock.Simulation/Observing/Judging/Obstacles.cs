@@ -49,6 +49,12 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         }
 
         var needs = NeedsOf(problem.Kind);
+        var failed = framework.Succession.Unreplaced.Where(task => task.State.IsTerminal());
+        if (problem.Kind == ProblemKind.WorkMissing && !MayBackOff(failed))
+        {
+            needs &= ~Blocks.Running;
+        }
+
         var doubt = FindNoLeader() ?? FindFault(needs);
         if (needs == Blocks.Subscriptions)
         {
@@ -211,12 +217,17 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var excusedFor = BackoffMax * simulator.Clock.Speed;
         var hitting = simulator.SettingOverrides.ServiceDraws.FirstOrDefault(
             draws => draws.LastHit is { } hit && hit >= Since && simulator.Now - hit < excusedFor);
+        return hitting is not null && MayBackOff(framework.Succession.Open)
+            ? Doubt.OfRatio(hitting.Ratio.Name)
+            : null;
+    }
 
-        // If web-1 has been down for long, the failure of web-2 a moment ago does not excuse that.
-        var lost = framework.Succession.Open
-            .Where(task => task.OverAt >= Since && simulator.Observers.IsService(task));
-        var isBackingOff = lost.All(task => simulator.Now - task.OverAt < PauseAfter(task));
-        return hitting is not null && isBackingOff ? Doubt.OfRatio(hitting.Ratio.Name) : null;
+    /// <summary>If web-1 has been down for long, the failure of web-2 a moment ago does not excuse
+    /// that.</summary>
+    private bool MayBackOff(IEnumerable<ClusterTask> ended)
+    {
+        var lost = ended.Where(task => task.OverAt >= Since && simulator.Observers.IsService(task));
+        return lost.All(task => simulator.Now - task.OverAt < PauseAfter(task));
 
         TimeSpan PauseAfter(ClusterTask task) =>
             (task.Replaces is null ? RetryTime : BackoffMax) * simulator.Clock.Speed;

@@ -31,7 +31,9 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
     /// <param name="workload">The framework's expected work; null until it is learned.</param>
     /// <param name="tasks">The framework's tasks.</param>
     /// <param name="hasOnlyJobs">Whether the framework has jobs, and no service.</param>
-    public void Collect(ExpectedWork? workload, TaskSurvey tasks, bool hasOnlyJobs)
+    /// <param name="hasUntestedCopy">Whether a failure has ended a copy at once.</param>
+    public void Collect(
+        ExpectedWork? workload, TaskSurvey tasks, bool hasOnlyJobs, bool hasUntestedCopy)
     {
         var hasLaunched = Framework.Launches > _launchesAtAction;
         var ofWork = workload?.FindUnverified() ?? [];
@@ -40,6 +42,11 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
         {
             var killed = TaskLabel.List(presence.LabelsOf(ToleratedKills), JudgementText.NamesMax);
             clauses.Add($"that it meant to kill {killed}");
+        }
+
+        if (hasUntestedCopy)
+        {
+            clauses.Add(JudgementText.KillsCopy);
         }
 
         if (tasks.Unhealthy is not [])

@@ -92,7 +92,7 @@ internal sealed class Recovery
             : null;
         _times.Advance(poll, isAgentAway: awaited is { IsReturn: true });
 
-        poll = WeighSuspicion(poll);
+        poll = WeighSuspicion(WeighLongCopy(poll));
         var lacksCalm = poll.Problem is null && poll.Calm < poll.CalmNeeded;
         var problem = lacksCalm ? poll.LackOfCalm : poll.Problem;
         var decision = problem is null
@@ -113,6 +113,15 @@ internal sealed class Recovery
         }
 
         return decision;
+    }
+
+    /// <summary>A step of a scenario may allow more time than a story does.</summary>
+    private Poll WeighLongCopy(Poll poll)
+    {
+        var allowed = Limits.Prompt - poll.CalmNeeded;
+        return poll.LongCopy?.Found > allowed.TotalSeconds
+            ? poll with { Weakness = poll.Weakness ?? poll.LongCopy }
+            : poll;
     }
 
     /// <summary>A suspicion, such as an unhealthy task, delays the verdict for as long as a pass is

@@ -102,6 +102,10 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
     /// steady.</summary>
     public TimeSpan Grace { get; init; }
 
+    /// <summary>The longest time for which a problem may last in a pass.</summary>
+    public static TimeSpan TimeForPass(FrameworkDesign design) =>
+        Of(design).Prompt - design.CalmTime;
+
     /// <summary>The time limits of a framework's recovery, extended by the time for which it must
     /// then stay healthy.</summary>
     public static Limits Of(FrameworkDesign design)

@@ -63,6 +63,10 @@ internal record JudgeSettings
     /// </summary>
     public virtual bool IsOneTest => false;
 
+    /// <summary>Whether the caller is finding out how many services the framework keeps, so that
+    /// any further one is a problem.</summary>
+    public bool CountsServices { get; init; }
+
     /// <summary>Whether the judge ignores jobs, which end by themselves.</summary>
     public bool IgnoresJobs { get; init; }
 

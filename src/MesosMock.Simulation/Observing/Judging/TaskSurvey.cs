@@ -77,7 +77,7 @@ internal sealed class TaskSurvey
         {
             Running = running,
             Services = steady.Replicas,
-            MayGrow = steady.MayGrow,
+            MayGrow = steady.MayGrow || steady.HasNewApp,
             StartTime = time,
         };
     }

@@ -94,7 +94,8 @@ internal sealed class WorkCensus
     public KnownWork ToKnownWork() => new(_isPieceByKey, _nameless.Count(Runs));
 
     /// <summary>The ids of the largest group of running tasks that do the same work.</summary>
-    public IReadOnlyList<string> FindCopies()
+    /// <param name="guesses">Whether a surplus of equal tasks counts, too.</param>
+    public IReadOnlyList<string> FindCopies(bool guesses = true)
     {
         var groups = new List<IEnumerable<ClusterTask>>();
         foreach (var piece in _pieces)
@@ -104,7 +105,7 @@ internal sealed class WorkCensus
             groups.AddRange(piece.Tasks.Where(Runs).GroupBy(task => task.Framework));
         }
 
-        groups.Add(FindNamelessCopies());
+        groups.Add(guesses ? FindNamelessCopies() : []);
         var largest = groups.MaxBy(tasks => tasks.Count())!; // there is one group at least
         return [.. largest.Select(task => task.Id.Value)];
     }

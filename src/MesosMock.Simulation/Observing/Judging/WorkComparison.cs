@@ -9,6 +9,7 @@ internal sealed class WorkComparison
     private readonly Simulator _simulator;
     private readonly Presence _presence;
     private readonly Func<ClusterTask, bool> _isService;
+    private readonly AppCounts _apps = new();
     private HashSet<string>? _steadyPieces;
     private Dictionary<string, int>? _countsByName;
 
@@ -70,13 +71,28 @@ internal sealed class WorkComparison
     /// <summary>Whether the user has stated <see cref="Replicas"/>.</summary>
     public bool IsStated { get; set; }
 
+    /// <inheritdoc cref="JudgeSettings.CountsServices"/>
+    public bool ForbidsMore { get; set; }
+
     /// <summary>Whether an upgrade is half done. A further task of another version is no sign of
     /// that if the stated number includes it.</summary>
     public bool IsUpgrading => Upgrades.Unfinished is { } upgrade
         && !(IsStated && upgrade.Guess == Guess.SameTasks && Upgrades.Services == Replicas);
 
     /// <inheritdoc cref="Judge.Suspicion"/>
-    public Problem? Suspicion => IsUpgrading ? Upgrades.Unfinished : _suspicion;
+    public Problem? Suspicion => IsUpgrading ? Upgrades.Unfinished : _suspicion ?? Growth;
+
+    /// <summary>An app that has more tasks than in the baseline; null for none.</summary>
+    public Problem? Growth { get; private set; }
+
+    /// <summary>Whether that growth began during a recovery.</summary>
+    public bool HasGrownAtFailure { get; private set; }
+
+    /// <summary>Whether too many tasks run, and one is a replaced task that has returned.</summary>
+    public bool HasKeptCopy { get; private set; }
+
+    /// <summary>Whether an app has started that the baseline did not have.</summary>
+    public bool HasNewApp => _apps.HasNewApp;
 
     /// <summary>The tasks that were last counted as services.</summary>
     public List<ClusterTask> Services { get; private set; }
@@ -96,9 +112,9 @@ internal sealed class WorkComparison
     /// taken.</summary>
     public bool MayGrow { get; set; }
 
-    /// <summary>Whether a further task is no problem if its signs show that it does other work.
+    /// <summary>Whether the baseline was taken at a failure, without a wait for a calm time.
     /// </summary>
-    public bool AllowsNewWork { get; set; }
+    public bool IsAssumed { get; set; }
 
     /// <summary>Whether the last comparison could check only task counts, not that the same work
     /// runs.</summary>
@@ -108,7 +124,11 @@ internal sealed class WorkComparison
     /// none.</summary>
     public IReadOnlyList<string> Copies { get; private set; } = [];
 
-    /// <summary>The same for each piece of work that runs more than once.</summary>
+    /// <summary>The same, or else the newest two of equal tasks that have become more. Only a
+    /// launch that answers a broken stream shows that those are copies.</summary>
+    public IReadOnlyList<string> PossibleCopies { get; private set; } = [];
+
+    /// <summary><see cref="Copies"/> for each piece of work that runs more than once.</summary>
     public IReadOnlyList<IReadOnlyList<string>> AllCopies { get; private set; } = [];
 
     /// <summary>The tasks that have ended against the framework's will since it was steady.
@@ -148,6 +168,23 @@ internal sealed class WorkComparison
             .Select(tasks => TaskSuccession.FindReturnedCopy([.. tasks]));
         return services.Count - pairs.Count(pair => NameCopies(pair, hasSurplus: false) is not []);
     }
+
+    /// <summary>Counts a returned task and its replacement once, even if all tasks have one name.
+    /// Only the earlier baseline shows that: the framework may have killed any equal task in
+    /// their place.</summary>
+    public void DiscountKeptCopies(WorkComparison earlier)
+    {
+        if (earlier.HasKeptCopy && Replicas > earlier.Replicas)
+        {
+            var wanted = Services.Where(task => !task.IsKillAsked);
+            var pieces = wanted.DistinctBy(task => task.Replica).Count();
+            HasKeptCopy = pieces < Replicas;
+            Replicas = Math.Max(earlier.Replicas, pieces);
+        }
+    }
+
+    public void NoteGrowth(bool isAmidFailure) =>
+        HasGrownAtFailure = Growth is not null && (HasGrownAtFailure || isAmidFailure);
 
     /// <summary>Records that the framework is steady now, so that tasks that ended earlier no
     /// longer count as lost.</summary>
@@ -249,7 +286,7 @@ internal sealed class WorkComparison
     /// at the failure. A test has waited for a calm time, so its baseline has no extra task.
     /// </summary>
     private bool MayLackOnlyExtras(TaskSurvey tasks) =>
-        AllowsNewWork && !IsStated && tasks.Busy is null && Copies is []
+        IsAssumed && !IsStated && tasks.Busy is null && Copies is []
         && tasks.Running < Replicas
         && Replicas - tasks.Running <= Upgrades.CountPossibleExtras(Services);
 
@@ -275,12 +312,17 @@ internal sealed class WorkComparison
         var followsAgents = _isDaemon && tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
         var returned = TaskSuccession.FindReturnedCopy(tasks.Services);
         var hasSurplus = tasks.Running > Replicas;
-        MayGrow |= hasSurplus && AllowsNewWork && returned is [] && AreDistinct(tasks.Services);
         var mayGrow = returned is [] && (MayGrow || followsAgents);
+        HasKeptCopy = hasSurplus && returned is not [];
+        var hasMore = hasSurplus && !mayGrow;
+        var hasTooMany = hasMore && (IsStated || ForbidsMore || HasKeptCopy);
+        Growth = hasMore && !hasTooMany ? _apps.FindGrowth(Services, tasks.Services) : null;
         Copies = NameCopies(returned, hasSurplus);
-        if (Copies is [] && returned is [] && census is not null)
+        PossibleCopies = Copies;
+        if (returned is [] && census is not null && !(mayGrow && hasNameless))
         {
-            Copies = FindCopies(census, mayGrow);
+            Copies = FindCopies(census, guesses: IsStated);
+            PossibleCopies = Growth is null ? Copies : FindCopies(census, guesses: true);
         }
 
         AllCopies = Copies is [] ? [] : FindAllCopies(tasks, census);
@@ -311,7 +353,7 @@ internal sealed class WorkComparison
             return missing;
         }
 
-        if (hasSurplus && !mayGrow)
+        if (hasTooMany)
         {
             return problem with { Kind = ProblemKind.TooManyTasks };
         }
@@ -361,7 +403,7 @@ internal sealed class WorkComparison
     /// </summary>
     private void FollowGrowth(TaskSurvey tasks, bool takesCensus)
     {
-        if (tasks.Away is not null || _suspicion is not null
+        if (tasks.Away is not null || (_suspicion ?? Growth) is not null
             || tasks.Services.Exists(task => task.IsKillAsked))
         {
             return;
@@ -432,15 +474,9 @@ internal sealed class WorkComparison
             && !agents.Except(tasks.Services.Select(task => task.Agent)).Any();
     }
 
-    private static IReadOnlyList<string> FindCopies(WorkCensus census, bool mayGrow)
+    private static IReadOnlyList<string> FindCopies(WorkCensus census, bool guesses)
     {
-        var surplusMayBeNewWork = mayGrow && census.HasNameless;
-        if (surplusMayBeNewWork)
-        {
-            return [];
-        }
-
-        var copies = census.FindCopies();
+        var copies = census.FindCopies(guesses);
         return copies.Count > 1 ? copies : [];
     }
 
@@ -465,10 +501,6 @@ internal sealed class WorkComparison
 
         return distinct;
     }
-
-    private bool AreDistinct(List<ClusterTask> services) =>
-        Framework.Succession.LastingSign is { } sign
-        && services.CountBy(task => WorkSigns.Of(task, sign).ToString()).Count() == services.Count;
 
     /// <returns>No names unless they are certain. If two equal tasks were lost and one launch has
     /// followed, nobody knows which of them is missing.</returns>

@@ -36,8 +36,7 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
     /// that its recovery was slow, or that a healthy task was killed.</summary>
     private void KeepWeakVerdicts()
     {
-        var design = simulator.Options.Design;
-        var timeForPass = Limits.Of(design).Prompt - design.CalmTime;
+        var timeForPass = Limits.TimeForPass(simulator.Options.Design);
         foreach (var story in stories.Undecided)
         {
             // Amid lasting failures, the time since the last calm belongs to no single recovery, so

@@ -284,7 +284,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Notes the framework's work before the failure, and its growth afterwards.</summary>
     public void OnWork(SeenWork? work)
     {
-        if (work is not null && End.Judgement.Verdict != Verdict.Fail)
+        // After a weak verdict the judge expects the surplus, which a fresh framework lacks.
+        var hasSurplus = End.Weakness?.Damage == Damage.Twice && work?.Services > _work?.Services;
+        if (work is not null && End.Judgement.Verdict != Verdict.Fail && !hasSurplus)
         {
             _hasGrown |= work.MayGrow;
             _work = work with { Running = _work?.Running ?? work.Running };

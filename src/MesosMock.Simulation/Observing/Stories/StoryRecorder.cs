@@ -438,14 +438,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         NoteChange(simulator.Now);
     }
 
-    /// <summary>Restarts the time limit at a further hit. If a ratio has failed web-1 long ago and
-    /// that still lacks its replacement, the next hit on web-2 restarts nothing.</summary>
     private void GiveMoreTime(StoryDraft story)
     {
         Effects.OnEffect(story);
-        if (!NeedsTurns || !(story.Hits.IsOverdue || story.AwaitsEffect))
+        if (!NeedsTurns || !story.AwaitsEffect)
         {
-            judges.OnEffect(wasIdle: !NeedsTurns);
+            judges.OnEffect(wasIdle: !NeedsTurns, story.Cause.MayRepeat);
         }
 
         Follow(story);

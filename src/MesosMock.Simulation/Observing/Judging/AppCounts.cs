@@ -1,0 +1,38 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Tells more of the same from another app. Beside <c>web-1</c> to <c>web-3</c>, a
+/// <c>web-4</c> may be a replica that the framework adds at each failure, and a <c>mail-1</c> is a
+/// deployment.</summary>
+internal sealed class AppCounts
+{
+    // A new app may launch its tasks one by one, so it has no number until the next baseline.
+    private readonly HashSet<string> _newApps = [];
+
+    public bool HasNewApp => _newApps.Count > 0;
+
+    /// <param name="before">The services of the baseline.</param>
+    /// <param name="present">The live services.</param>
+    /// <returns>The first app that has more tasks than before; null for none.</returns>
+    public Problem? FindGrowth(List<ClusterTask> before, List<ClusterTask> present)
+    {
+        var earlier = before.ToLookup(WorkLikeness.AppOf);
+        var apps = present.GroupBy(WorkLikeness.AppOf).ToList();
+        _newApps.UnionWith(apps.Select(app => app.Key).Where(app => !earlier.Contains(app)));
+        foreach (var app in apps.Where(app => !_newApps.Contains(app.Key)))
+        {
+            var countBefore = earlier[app.Key].Count();
+            if (app.Count() > countBefore)
+            {
+                return new(ProblemKind.AppGrown, app.First().Framework.Info.Name)
+                {
+                    Found = app.Count(),
+                    Expected = countBefore,
+                    Detail = app.Key.Trim('*', '-', '_', '.', ' '),
+                    Guess = Guess.SameTasks,
+                };
+            }
+        }
+
+        return null;
+    }
+}

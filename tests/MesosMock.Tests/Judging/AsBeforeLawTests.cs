@@ -1,0 +1,141 @@
+using MesosMock.Simulation.Waits;
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+using static MesosMock.Tests.Judging.AgreementTests;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A plain pass needs each app as it was before the failure, whoever asks.</summary>
+public sealed class AsBeforeLawTests
+{
+    private const string Two = "launch web-1.1 web-2.2; wait 20";
+    private const string Grow = "fail web-1.1; launch web-1.3 web-3.4";
+    private const string Nameless = "launch web.1 web.2 web.3; wait 20";
+    private const string Equal = "launch web@a web@b web@c; wait 20";
+
+    public static TheoryData<Design> Designs => [.. Enum.GetValues<Design>()];
+
+    [SampledTheory(1)]
+    [MemberData(nameof(Designs))]
+    public async Task One_more_replica_is_weak_in_all_ways_and_fails_the_export(Design design)
+    {
+        var verdicts = await JudgeAsync(Growing with { Design = design });
+
+        // An export states the number of services. A daemon finds no agent for a further task.
+        var expected = design == Design.Daemon
+            ? "Pass Pass Pass Pass Pass Pass"
+            : "Weak Fail Weak Weak Weak Weak";
+        Assert.Equal(expected, verdicts);
+    }
+
+    [SampledTheory(1)]
+    [MemberData(nameof(Designs))]
+    public async Task Another_app_passes_in_all_ways(Design design)
+    {
+        var traits = new FrameworkTraits { AddsAtFailure = count => count == 1 ? "mail" : "chat" };
+
+        var verdicts = await JudgeAsync(traits with { Design = design });
+
+        Assert.Equal("Pass Pass Pass Pass Pass Pass", verdicts);
+    }
+
+    [Fact]
+    public async Task Each_growth_is_told_with_its_numbers_and_its_export_starts_afresh()
+    {
+        var run = new HandRun(Growing, agents: 6);
+
+        foreach (var before in new[] { 3, 4, 5 })
+        {
+            var end = run.Act(Fail, 45).End;
+            Assert.StartsWith($"work grew from {before} to {before + 1} tasks", end);
+            Assert.EndsWith("set replicas", end);
+        }
+
+        var export = run.Export(run.Stories[^1].Sequence);
+        var unchanged = await HandRun.PlayAsync(export, Growing);
+        Assert.Equal(ProblemKind.TooManyTasks, unchanged.Framework.Problem?.Kind);
+        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, Bug.None)).Verdict);
+    }
+
+    [Fact]
+    public void Each_test_on_one_mock_is_judged_by_the_tasks_at_its_own_failure()
+    {
+        var run = new HandRun(Growing, agents: 6);
+
+        Assert.Equal(3, run.ExpectRecovery(60, Fail).Weakness?.Expected);
+        run.Wait(30);
+        Assert.Equal(4, run.ExpectRecovery(60, Fail).Weakness?.Expected);
+        run.Wait(30);
+        Assert.Equal(Verdict.Pass, run.ExpectRecovery(60, Disconnect).Verdict);
+    }
+
+    [Theory]
+    [InlineData($"{Two}; {Grow}; wait 8; kill web-3.4", "Pass")]
+    [InlineData($"{Two}; {Grow}; expect set replicas=3", "Pass")]
+    [InlineData($"{Two}; expect set replicas=2; {Grow}", "Fail TooManyTasks")]
+    [InlineData($"{Two}; expect set healthy='count(task(state=RUNNING)) >= 2'; {Grow}", "Pass")]
+    [InlineData($"launch web-1.1 web-2.2; {Grow}", "Pass")]
+    [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; wait 2; launch db-2.5", "Pass")]
+    [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; launch web-3.5", "Weak AppGrown")]
+    [InlineData($"{Equal}; fail a; launch web@d web@e", "Weak AppGrown")]
+    [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Pass")]
+    [InlineData($"{Nameless}; disconnect; launch web.4", "Fail HealthyTaskCopied")]
+    [InlineData($"{Nameless}; disconnect; launch db.4 db.5", "Pass")]
+    public void More_tasks_of_an_app_need_a_reason(string script, string expected) =>
+        Assert.Equal(expected, new ScriptedRun().Play(script, "wait 140").Outcome);
+
+    [Theory]
+    [InlineData(false, Grow, Verdict.Weak)]
+    [InlineData(true, $"{Grow}; wait 60", Verdict.Weak)]
+    [InlineData(true, "launch web-3.4", Verdict.Pass)]
+    [InlineData(true, "launch web-3.4; fail web-1.1; launch web-1.3", Verdict.Pass)]
+    [InlineData(true, "launch db-1.3; wait 90; fail db-1.3; launch db-1.4 db-2.5", Verdict.Weak)]
+    internal void A_wait_minds_only_the_growth_that_follows_a_failure(
+        bool hasWaitedBefore, string script, Verdict expected)
+    {
+        var steady = new SteadyQuestion { Timeout = TimeSpan.FromMinutes(2) };
+        var run = new ScriptedRun().Play(Two);
+        Assert.True(!hasWaitedBefore || run.Hand.Ask(steady).HasRecovered);
+
+        run.Play(script);
+
+        Assert.Equal(expected, run.Hand.Ask(steady).Verdict);
+    }
+
+    [Fact]
+    public void The_line_misses_a_task_that_was_added_without_a_failure()
+    {
+        var run = new ScriptedRun().Play(Two, "wait 20");
+        Assert.Equal(2, run.Line.Expected);
+        Assert.Equal(3, run.Play("launch web-3.3; wait 20").Line.Expected);
+
+        var line = run.Play("fail web-3.3; wait 2").Line;
+
+        Assert.Equal((2, 3), (line.Running, line.Expected));
+    }
+
+    [Theory]
+    [InlineData("disconnect; kill a", "Pass")]
+    [InlineData("disconnect; kill d", "Pass")]
+    [InlineData("disconnect", "Fail WorkTwice")]
+    [InlineData("kill b; wait 40; disconnect", "Pass")]
+    [InlineData("kill b; wait 20; launch web@e; wait 20; disconnect", "Pass")]
+    public void A_returned_task_and_its_replacement_count_once_although_all_share_a_name(
+        string script, string expected)
+    {
+        var run = new ScriptedRun("timeout = '20s'").Play(
+            Equal, "agents partition task:a --detect 1s; wait 2; launch web@d; heal; wait 35");
+        Assert.Equal(Verdict.Fail, run.Story.Verdict);
+
+        Assert.True(expected == run.Play(script, "wait 35").Outcome, run.Story.End);
+    }
+
+    private static FrameworkTraits Growing => new() { AddsAtFailure = count => $"work-{count}0" };
+
+    private static async Task<string> JudgeAsync(FrameworkTraits traits)
+    {
+        var row = new Row(Bug.None, Fail, "") { Design = traits };
+        var (judgements, _) = await JudgeInAllWaysAsync(row);
+        return string.Join(' ', judgements.Select(judgement => judgement.Verdict));
+    }
+}

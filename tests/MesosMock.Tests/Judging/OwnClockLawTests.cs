@@ -1,0 +1,116 @@
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
+using static MesosMock.Tests.Judging.AgreementTests;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A problem has its own clock, and the mock's luck earns no pass.</summary>
+public sealed class OwnClockLawTests
+{
+    private const string Ratio = "ratio set task_failed=0.3 --every 10s";
+    private const string Return = "agents partition task:a --detect 1s; wait 2; launch web@d; heal";
+    private const string Stated = "expect set healthy='count(task(*)) > 0'";
+    private const string Unkilled = "Weak CopyNotKilled";
+    private const string Named = $"launch web@a api@b; wait 20; {Return}";
+    private const string Equal = $"launch web@a web@b web@c; wait 20; {Return}";
+
+    private static readonly string[] Causes =
+    [
+        Ratio,
+        "tasks crash-loop task(work-1*) after=3s",
+        "fault add conn.reset --every 12s",
+    ];
+
+    public static TheoryData<Design> Designs => [.. Enum.GetValues<Design>()];
+
+    public static IEnumerable<object[]> DesignsAndCauses =>
+        from design in Enum.GetValues<Design>()
+        from cause in Causes
+        select new object[] { design, cause };
+
+    [SampledTheory(2)]
+    [MemberData(nameof(DesignsAndCauses))]
+    public void A_dropped_task_fails_at_the_limit_beside_a_cause_that_fires_again(
+        Design design, string cause)
+    {
+        var correct = Play(new() { Design = design });
+        var buggy = Play(new() { Design = design, ForgottenFailure = 1 });
+
+        Assert.True(correct.Verdict != Verdict.Fail, correct.End);
+
+        // At its next restart, a gang launches the dropped task, too.
+        Assert.True(buggy.Verdict == Verdict.Fail || design == Design.Gang, buggy.End);
+
+        ActionStory Play(FrameworkTraits traits)
+        {
+            var run = new HandRun(traits, agents: 5);
+            run.Act("expect set timeout=40s", 0);
+            run.Act(Fail, 2);
+            run.Act(cause, 90);
+            return run.Stories[0];
+        }
+    }
+
+    [SampledTheory(1)]
+    [MemberData(nameof(Designs))]
+    public void A_kept_copy_gets_no_pass_under_a_ratio(Design design)
+    {
+        var correct = Play(Bug.None);
+        var buggy = Play(Bug.KeepsReplacedTasks);
+
+        Assert.True(correct.Judgement is { HasRecovered: true, Weakness: null }, correct.End);
+
+        // These two wait for the agent, and so have no copy.
+        var hasCopy = design is not (Design.Database or Design.Daemon);
+        var harm = buggy.Judgement?.Problem ?? buggy.Judgement?.Weakness;
+        Assert.True(hasCopy == (harm?.Damage == Damage.Twice), buggy.End);
+
+        ActionStory Play(Bug bug)
+        {
+            var run = new HandRun(new(bug) { Design = design, Backoff = _ => 1 }, agents: 5);
+            run.Act($"{Cut} --detect 1s --return-after 9s", 4);
+            run.Act(Ratio, 70);
+            run.Act("heal", 140);
+            return run.Stories[0];
+        }
+    }
+
+    [Theory]
+    [InlineData($"{Named}; wait 8; kill a", "Pass")]
+    [InlineData($"{Named}; wait 8; fail a", Unkilled)]
+    [InlineData($"{Named}; wait 8; fail d", Unkilled)]
+    [InlineData($"{Equal}; wait 8; fail a", Unkilled)]
+    [InlineData($"{Equal}; wait 8; kill b; wait 1; fail a; launch web@e", "Pass")]
+    [InlineData($"{Named}; wait 8; fail b a; wait 1; agents add; launch api@e", Unkilled)]
+    [InlineData($"{Named}; wait 8; fail a; wait 20; disconnect", "Pass")]
+    [InlineData($"{Named}; wait 20; agents add; wait 20; kill a", "Weak CopyLasted")]
+    [InlineData($"expect set timeout=never; {Named}; wait 50; fail a", "Pass")]
+    [InlineData($"{Stated}; {Named}; wait 8; fail a", Unkilled)]
+    [InlineData("launch web@a api@b; wait 20; agents add; launch web@d; wait 5; fail a", "Pass")]
+    public void A_copy_stays_on_record_unless_its_framework_has_killed_it_in_time(
+        string script, string expected) =>
+        Assert.Equal(expected, new ScriptedRun().Play(script, "wait 20").Outcome);
+
+    [Fact]
+    public void A_copy_that_fails_at_once_is_named_as_not_verified()
+    {
+        var run = new ScriptedRun().Play(Named, "wait 0.5; fail a; wait 20");
+
+        Assert.Equal("Pass", run.Outcome);
+        Assert.Contains(JudgementText.KillsCopy, run.Story.End);
+    }
+
+    [Fact]
+    public void Overlapping_losses_of_a_ratio_each_have_the_whole_limit()
+    {
+        var run = new ScriptedRun("timeout = '20s'").Play(
+            "launch web.0 api.0; wait 20; tasks crash-loop all after=2s");
+
+        for (var i = 1; i < 6; i++)
+        {
+            run.Play($"wait 5; launch web.{i}; wait 5; launch api.{i}");
+        }
+
+        Assert.NotEqual(Verdict.Fail, run.Story.Verdict);
+    }
+}
