@@ -51,6 +51,18 @@ public sealed class OwnClockLawTests
         }
     }
 
+    [Fact]
+    public void A_replacement_from_before_a_ratio_gets_no_time_for_a_backoff()
+    {
+        var run = new HandRun(new() { ForgottenFailure = 2 }, agents: 5);
+        run.Act("tasks force task(work-0) FAILED", 20);
+        run.Act("tasks force task(work-0,state=RUNNING) FAILED", 2);
+
+        run.Act(Ratio, 160);
+
+        Assert.Equal(Verdict.Fail, run.Stories[1].Verdict);
+    }
+
     [SampledTheory(1)]
     [MemberData(nameof(Designs))]
     public void A_kept_copy_gets_no_pass_under_a_ratio(Design design)

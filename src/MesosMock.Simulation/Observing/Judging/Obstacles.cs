@@ -229,8 +229,12 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var lost = ended.Where(task => task.OverAt >= Since && simulator.Observers.IsService(task));
         return lost.All(task => simulator.Now - task.OverAt < PauseAfter(task));
 
-        TimeSpan PauseAfter(ClusterTask task) =>
-            (task.Replaces is null ? RetryTime : BackoffMax) * simulator.Clock.Speed;
+        TimeSpan PauseAfter(ClusterTask task)
+        {
+            var isOlderThanCause = task.LaunchedAt < simulator.Observers.Stories.RepeatsSince;
+            var pause = task.Replaces is null || isOlderThanCause ? RetryTime : BackoffMax;
+            return pause * simulator.Clock.Speed;
+        }
     }
 
     /// <summary>The activities that an injected fault blocks, for which the framework is not

@@ -52,6 +52,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <summary>Whether a ratio or a fault keeps failing things.</summary>
     public bool KeepsFailing => _stories.Failing.Count > 0;
 
+    /// <summary>When the first such cause began; null before it has hit.</summary>
+    public Instant? RepeatsSince { get; private set; }
+
     /// <summary>Whether the recorder needs the entries of the journal.</summary>
     public bool IsOn => (_hasHadFailure && !OnlyCounts) || _entriesOfRunningAction is not null;
 
@@ -441,6 +444,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private void GiveMoreTime(StoryDraft story)
     {
         Effects.OnEffect(story);
+        RepeatsSince ??= story.Cause.MayRepeat ? story.Head.Time : null;
         if (!NeedsTurns || !story.AwaitsEffect)
         {
             judges.OnEffect(wasIdle: !NeedsTurns, story.Cause.MayRepeat);
