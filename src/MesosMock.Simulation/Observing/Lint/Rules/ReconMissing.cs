@@ -35,7 +35,8 @@ internal sealed class ReconMissing : FrameworkRule
 
     public override Owed? FindOwed(SeenStream stream)
     {
-        if (!_isOwed || Framework.Record.TaskCounts.Living <= 0)
+        // A task of the new stream needs no RECONCILE, so its launch must not reopen a story.
+        if (!_isOwed || (!HasOlderTask(stream) && FindMissedEnd(stream) is null))
         {
             return null;
         }
@@ -45,7 +46,7 @@ internal sealed class ReconMissing : FrameworkRule
     }
 
     public override TimeSpan? FindTimeToError(SeenStream stream) =>
-        _isOwed && Framework.Tasks.FindUnreportedEnd()?.LastUpdateAt < stream.SubscribedAt
+        _isOwed && FindMissedEnd(stream) is not null
             ? Limit - Framework.Since(stream.SubscribedAt)
             : null;
 
@@ -60,8 +61,7 @@ internal sealed class ReconMissing : FrameworkRule
 
         _isOwed = false;
         var message = $"{Name} did not reconcile after it reconnected";
-        var ended = Framework.Tasks.FindUnreportedEnd();
-        if (ended is not null && ended.LastUpdateAt < stream.SubscribedAt)
+        if (FindMissedEnd(stream) is { } ended)
         {
             message += $", and does not know that {LabelOf(ended.Id.Value)} has ended";
             Report(new Claim(NoSubject, message, ended.StateEntry, stream.SubscribedEntry)
@@ -70,11 +70,19 @@ internal sealed class ReconMissing : FrameworkRule
                 Waited = Limit,
             });
         }
-        else if (Framework.Tasks.All.Any(task => NeedsReconciliation(task, stream)))
+        else if (HasOlderTask(stream))
         {
             Report(new Claim(NoSubject, message, stream.SubscribedEntry) { Waited = Limit });
         }
     }
+
+    private SeenTask? FindMissedEnd(SeenStream stream) =>
+        Framework.Tasks.FindUnreportedEnd() is { } ended && ended.LastUpdateAt < stream.SubscribedAt
+            ? ended
+            : null;
+
+    private bool HasOlderTask(SeenStream stream) =>
+        Framework.Tasks.All.Any(task => NeedsReconciliation(task, stream));
 
     private static bool NeedsReconciliation(SeenTask task, SeenStream stream)
     {
