@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Judging;
-
 namespace MesosMock.Console.Commands;
 
 /// <summary>Services of the console for its panes and dialogs.</summary>
@@ -248,8 +246,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         Notify($"{suggestion.Reason}; press {key} to {suggestion.Text}", Tone.Changing);
     }
 
-    /// <summary>Runs the suggested action. If the user has seen it, only an irreversible one needs
-    /// confirmation.</summary>
+    /// <summary>Runs the suggested action, or else turns the time limits off or on. If the user has
+    /// seen the suggestion, only an irreversible one needs confirmation.</summary>
     public void RunSuggestion()
     {
         if (Suggestion is { } ownSuggestion)
@@ -257,30 +255,22 @@ internal sealed class ConsoleContext(TimeProvider time)
             Suggestion = null;
             RunSuggestedLine(ownSuggestion.Line, wasShown: false);
         }
-        else if (ExpectationKeys.OffersLimitsOff(this))
-        {
-            SendAction(HealthText.LimitsOffLine);
-        }
-        else if (View?.Stories is [.., var newest] && newest.Sequence != _lastFollowedStory)
+        else if (View?.Stories is [.., { Suggestion: { } suggestion } newest]
+            && newest.Sequence != _lastFollowedStory
+            && !ExpectationKeys.OffersLimitsOff(this))
         {
             _lastFollowedStory = newest.Sequence;
-            RunSuggestedLine(newest.Suggestion?.Line, wasShown: newest.Sequence == SuggestingStory);
+            RunSuggestedLine(suggestion.Line, wasShown: newest.Sequence == SuggestingStory);
         }
         else
         {
-            NotifyNoSuggestion();
+            ExpectationKeys.SwitchLimits(this);
         }
     }
 
-    private void NotifyNoSuggestion() => Notify("no action is suggested", Tone.Lost);
-
-    private void RunSuggestedLine(string? line, bool wasShown)
+    private void RunSuggestedLine(string line, bool wasShown)
     {
-        if (line is null)
-        {
-            NotifyNoSuggestion();
-        }
-        else if (wasShown && !IsFinal(line))
+        if (wasShown && !IsFinal(line))
         {
             SendAction(line);
         }

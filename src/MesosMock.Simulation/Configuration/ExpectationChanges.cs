@@ -13,6 +13,9 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
     /// </summary>
     public DurationDistribution? ConfiguredRunTime { get; init; }
 
+    /// <summary>The stated time limit that <c>never</c> has replaced; null for none.</summary>
+    public TimeSpan? EarlierTimeout { get; init; }
+
     /// <summary>The run time of the tasks that no rule covers; null if it is unchanged.</summary>
     public DurationDistribution? RunTime =>
         Values.FirstOrDefault(pair => pair.Key == RunTimes.Key).Value is { } text
@@ -27,6 +30,8 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
         {
             ConfiguredRunTime =
                 RunTime is null ? RunTimes.Find(options.TaskRules) : ConfiguredRunTime,
+            EarlierTimeout =
+                options.Design.HasNoTimeLimit ? EarlierTimeout : options.Design.Timeout,
         };
 
     /// <summary>The changes that stay when the configuration is read again. A new run time in the
@@ -34,7 +39,10 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
     public ExpectationChanges After(LiveOptions configured) =>
         RunTimes.Find(configured.TaskRules) == ConfiguredRunTime
             ? this
-            : new(Values.RemoveAll(pair => pair.Key == RunTimes.Key));
+            : new(Values.RemoveAll(pair => pair.Key == RunTimes.Key))
+            {
+                EarlierTimeout = EarlierTimeout,
+            };
 
     /// <summary>The same changes for a test, which has the default in place of <c>never</c>.
     /// </summary>
@@ -65,6 +73,7 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
 
     public bool Equals(ExpectationChanges? other) => other is not null
         && ConfiguredRunTime == other.ConfiguredRunTime
+        && EarlierTimeout == other.EarlierTimeout
         && Values.SequenceEqual(other.Values);
 
     public override int GetHashCode() => Values.Length;

@@ -52,6 +52,9 @@ internal static class ExpectationCopies
     public static ExpectationChanges CopyChanges(ViewCodec codec, ExpectationChanges? source)
     {
         IReadOnlyList<KeyValuePair<string, string>>? values = source?.Values;
-        return new([.. codec.List(values, RecordCopies.Of, "source.Values")]);
+        return new([.. codec.List(values, RecordCopies.Of, "source.Values")])
+        {
+            EarlierTimeout = codec.NumberOrNull(source?.EarlierTimeout),
+        };
     }
 }

@@ -179,6 +179,41 @@ public sealed class SilenceLineTests
         Assert.Matches("must recover within +never +║", console.Press("V").Screen);
     }
 
+    [Theory]
+    [InlineData("auto")]
+    [InlineData("45s")]
+    public void The_key_needs_no_offer_and_brings_the_earlier_limit_back(string timeout)
+    {
+        var console = new PlayedConsole();
+        console.Run.Act($"expect set timeout={timeout}", 0);
+
+        Assert.Contains("are off; A turns them on again", console.Wait(1).Press("A").Screen);
+        console.Run.Act("expect set calm_time=2s", 0);
+        Assert.Contains("the time limits are on again", console.Wait(1).Press("A").Screen);
+
+        Assert.Equal(["expect set timeout=never", $"expect set timeout={timeout}"], console.Lines);
+    }
+
+    [Theory]
+    [InlineData(true, "Pass")]
+    [InlineData(false, "Fail")]
+    public void The_line_offers_the_key_in_the_reconnect_path(bool isPressed, string verdict)
+    {
+        var console = new PlayedConsole();
+
+        Assert.DoesNotContain("debugger", Stop(console, 4, "frameworks disconnect all"));
+        Assert.Contains("not subscribed for 7 s; in a debugger? press A", console.Wait(3.5).Screen);
+        Assert.DoesNotContain("Fix your code", console.Screen);
+        if (isPressed)
+        {
+            console.Press("A");
+        }
+
+        Assert.DoesNotContain("debugger", console.Wait(200).Screen);
+        console.Run.Runner.IsInDebugger = false;
+        Assert.Equal(verdict, $"{console.Run.Wait(30).Verdict}");
+    }
+
     private static string Stop(PlayedConsole console, double seconds, string action = Fail)
     {
         console.Run.Runner.IsInDebugger = true;

@@ -132,7 +132,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
-    public void A_framework_that_has_never_declined_an_offer_is_not_silent_about_its_first()
+    public void A_framework_that_stops_at_its_first_offer_is_silent()
     {
         var run = new HandRun(new(), seconds: 0.25);
         var framework = run.Cluster.Simulator.FrameworkTable.Known.Single();
@@ -140,7 +140,7 @@ public sealed class DebuggerTests
         run.Runner.StopInDebugger(10);
 
         Assert.True(Responsiveness.HasUnansweredOffers(framework));
-        Assert.Null(HealthOf(run).SilentFor);
+        Assert.True(HealthOf(run).MayTurnLimitsOff);
     }
 
     [Fact]

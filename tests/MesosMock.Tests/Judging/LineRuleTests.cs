@@ -85,6 +85,9 @@ public sealed class LineRuleTests
     {
         var hit = StartService("a");
         var other = _cluster.Subscribe("b");
+        Wait(seconds: 1);
+        other.Send(CallType.Suppress);
+        other.Offers.ToList().ForEach(offer => other.Decline(offer));
         other.Call("""{"type":"RECONCILE","reconcile":{"tasks":[{"task_id":{"value":"x"}}]}}""");
         hit.Acknowledges = false;
         _cluster.Act("tasks force task:web FAILED");

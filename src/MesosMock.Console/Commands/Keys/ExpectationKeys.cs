@@ -27,6 +27,24 @@ internal static class ExpectationKeys
         !context.IsReadOnly && context.View is { } view
         && view.Health.Any(health => health.MayTurnLimitsOff);
 
+    /// <summary>Turns the time limits off, or on again with their earlier value.</summary>
+    public static void SwitchLimits(ConsoleContext context)
+    {
+        if (context.View?.Options is not { Design.HasNoTimeLimit: true } options)
+        {
+            var key = context.KeyOf(GlobalKeys.Suggested, context.Everywhere);
+            context.Remark = $"the time limits are off; {key} turns them on again";
+            context.Act(HealthText.LimitsOffLine);
+            return;
+        }
+
+        var timeout = options.Changes.EarlierTimeout is { } earlier
+            ? FrameworkDesign.FormatTimeout(earlier)
+            : FrameworkDesign.Unstated;
+        context.Remark = "the time limits are on again";
+        context.Act($"{SetExpectation.Name} {FrameworkDesign.TimeoutKey}={timeout}");
+    }
+
     /// <summary>The unstated key that would make the newest story a pass or a failure; null unless
     /// that story is weak for what may be a design.</summary>
     public static string? FindDecidingKey(ClusterView view)
@@ -64,6 +82,7 @@ internal static class ExpectationKeys
                 FrameworkDesign.RetriesJobsKey => "whether jobs are retried",
                 FrameworkDesign.RepeatsJobsKey => "whether jobs are repeated",
                 FrameworkDesign.HealthyKey => "when it is healthy",
+                FrameworkDesign.TimeoutKey => "a longer time limit",
                 _ => key,
             };
             return SchedulerKeys.HintBeforeVerdict(context, (Name, $"to set {what}"));

@@ -42,7 +42,7 @@ internal static class GlobalKeys
         {
             FindRank = () => app.Pane == app.Deck.Board ? KeyRank.Usual : KeyRank.Last,
         },
-        new(Suggested, "A", "runs the action that a story or a framework's line suggests",
+        new(Suggested, "A", "runs the suggested action, or else turns the time limits off or on",
             context => context.RunSuggestion()),
         ExpectationKeys.Create(),
         new(Trial, "X", "lists checks to play, with their verdicts", ChecksDialog.Open),

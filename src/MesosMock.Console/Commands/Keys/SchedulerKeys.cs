@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>The key bindings for the framework's process, and for a replay.</summary>
@@ -31,7 +33,10 @@ internal static class SchedulerKeys
 
         if (context.View?.Scheduler is null)
         {
-            return new TextLine().Add(Tone.Text, "Fix your code. ")
+            // A framework that is only away may be in a debugger, with nothing to fix.
+            var isOnlyAway = context.View?.StoriesByLastAction is
+                [.., { Verdict: Verdict.Open, Judgement.Problem.Kind: ProblemKind.NotSubscribed }];
+            return new TextLine().Add(Tone.Text, isOnlyAway ? "" : "Fix your code. ")
                 .Add(context.Hints.Offer(ReplayHint, (ResetKeys.Name, "to start over")))
                 .Finish();
         }

@@ -92,7 +92,8 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
 
         var beside = hasJobsRow ? null : Jobs;
         var usual = Health is { } known ? Describe(known, beside is not null) : DescribeUnjudged();
-        var withSilence = AddSilence(usual, limitsKey, row.Right - textStart);
+        var room = row.Right - textStart;
+        var withSilence = AddSilence(usual, limitsKey, room) ?? AddQuestion(usual, limitsKey, room);
         var text = withSilence ?? usual;
 
         // A queue often waits for a retry, which must not move its account each time.
@@ -206,6 +207,34 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
 
             return line.Finish();
         }
+    }
+
+    /// <summary>A framework that does not subscribe again may have stopped in its reconnect path.
+    /// </summary>
+    /// <returns>Null unless the line offers the key.</returns>
+    private ToneText? AddQuestion(ToneText usual, string? limitsKey, int room)
+    {
+        if (Health is not { MayTurnLimitsOff: true } health || limitsKey is null)
+        {
+            return null;
+        }
+
+        var tone = HealthLook.ToneOf(health.State);
+        var news = HealthText.NewsOf(health, view.Now) ?? "";
+        ToneText[] longestFirst =
+        [
+            Join(usual, TurnLimitsOff),
+            Join(usual, "if so"),
+            Join(ToneText.Of(tone, news + HealthText.OutlookOf(health)), "if so"),
+            Join(ToneText.Of(tone, news), "if so"),
+            Join(ToneText.Of(tone, "not subscribed"), "if so"),
+        ];
+        return longestFirst.FirstOrDefault(text => text.Columns <= room, longestFirst[^1]);
+
+        ToneText Join(ToneText before, string effect) => new TextLine()
+            .Add(before).Add(Tone.Changing, $"{HealthText.QuestionOf(health)} press ")
+            .Add(Tone.Key, limitsKey).Add(Tone.Changing, $" {effect}")
+            .Finish();
     }
 
     private ToneText DescribeUnjudged() => view.FindFramework(id) switch

@@ -23,9 +23,10 @@ internal static class HealthText
     }
 
     /// <summary>The silence, with the action for a reader who has no keys; null for none.</summary>
-    public static string? SilenceWithActionOf(FrameworkHealth health) => health.MayTurnLimitsOff
-        ? $"{SilenceOf(health)}{QuestionOf(health)} \"{LimitsOffLine}\" turns the time limits off"
-        : SilenceOf(health);
+    public static string? SilenceWithActionOf(FrameworkHealth health) =>
+        health.MayTurnLimitsOff && SilenceOf(health) is { } silence
+            ? $"{silence}{QuestionOf(health)} \"{LimitsOffLine}\" turns the time limits off"
+            : SilenceOf(health);
 
     /// <returns>Null unless the framework is silent or stopped.</returns>
     public static string? SilenceOf(FrameworkHealth health) => health switch

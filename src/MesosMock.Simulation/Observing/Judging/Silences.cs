@@ -88,7 +88,10 @@ internal sealed class Silences(Simulator simulator, Judges judges)
     private bool OwesAnswer(Framework framework, Caller caller)
     {
         var declinesAtOnce = framework.Metrics.OffersDeclined > 0 && !caller.HoldsOffers;
-        return (declinesAtOnce && Responsiveness.HasUnansweredOffers(framework))
+        var hasAnsweredNoOffer =
+            framework is { Offers.Count: > 0, Metrics: { OffersDeclined: 0, OffersAccepted: 0 } };
+        return hasAnsweredNoOffer
+            || (declinesAtOnce && Responsiveness.HasUnansweredOffers(framework))
             || Responsiveness.HasUnansweredUpdates(framework, simulator);
     }
 
