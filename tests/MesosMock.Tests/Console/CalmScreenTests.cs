@@ -15,7 +15,7 @@ public sealed class CalmScreenTests
 
         run.Act(Fail, 5);
         var early = run.Cluster.ViewForConsole();
-        var story = run.Wait(60);
+        var story = run.Wait(130);
         var late = run.Cluster.ViewForConsole();
 
         Assert.EndsWith("finished, 1 to retry", JobsText.Of(early.Health[0].Jobs!));

@@ -167,6 +167,6 @@ public sealed class JobsConsoleTests
         console.Run.Act("tasks force task({task}) FAILED", 0);
 
         // Until then the job only waits for its retry.
-        return console.Wait(31);
+        return console.Wait(121);
     }
 }

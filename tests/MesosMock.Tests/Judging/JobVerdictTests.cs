@@ -31,6 +31,9 @@ public sealed class JobVerdictTests
         ["retried"] = new(new(), Fail, "Pass"),
         ["retried, as stated"] = new(new(), Fail, "Pass", $"{Retries}\n{Once}"),
         ["retried after other jobs"] = new(new() { Backoff = 15 }, Fail, "Pass"),
+        ["retried long after other jobs"] = new(new() { Backoff = 60 }, Fail, "Pass"),
+        ["retried long after other jobs, as stated"] =
+            new(new() { Backoff = 60 }, Fail, "Pass", Retries),
         ["a failover"] = new(new(), Failover, "Pass", Once),
         ["dropped"] = new(Dropping, Fail, "Weak WorkMissing"),
         ["dropped with its agent"] = new(Dropping, Kill, "Weak WorkMissing"),
@@ -206,7 +209,7 @@ public sealed class JobVerdictTests
     [InlineData("dropped, as stated", "^as expected; 1 job is lost, as retries_jobs = false")]
     [InlineData("a retry limit", "^map-1 did not run again after 3 tries")]
     public void A_story_names_the_job_and_the_key_or_the_count(string name, string end) =>
-        Assert.Matches(end, Cases[name].Start().Act(Cases[name].Failure, 70).End);
+        Assert.Matches(end, Cases[name].Start().Act(Cases[name].Failure, 150).End);
 
     [Theory]
     [InlineData("finished behind a partition", @"^1 job finished twice: map-\d+$")]
@@ -225,7 +228,7 @@ public sealed class JobVerdictTests
         var row = new Case(new(habit) { Backoff = 2 }, Fail, expected);
         var run = row.Start();
 
-        var story = run.Act("ratio set ratio_task_failed=0.2", 100);
+        var story = run.Act("ratio set ratio_task_failed=0.2", 150);
         var export = run.Export(story.Sequence);
         var replay = await PlayAsync(export, row);
 
@@ -308,9 +311,9 @@ public sealed class JobVerdictTests
         var run = Cases["dropped"].Start();
 
         var early = run.Act(Fail, 10);
-        var later = Enumerable.Range(0, 40).Select(_ => run.Wait(1)).ToList();
+        var later = Enumerable.Range(0, 130).Select(_ => run.Wait(1)).ToList();
 
-        Assert.InRange(early.TimeLeft!.Value.TotalSeconds, 20, 22);
+        Assert.InRange(early.TimeLeft!.Value.TotalSeconds, 110, 112);
         Assert.All(later, story => Assert.DoesNotContain("recovered", story.Summary));
         Assert.Equal(Verdict.Weak, later[^1].Verdict);
     }

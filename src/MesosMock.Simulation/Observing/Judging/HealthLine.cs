@@ -93,6 +93,12 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             _failed ??= judge;
         }
 
+        // The line goes on showing an unhealthy task, and so sees when that really recovers.
+        if (judgement.HasRecovered && judge is { Suspicion: not null, Unhealthy: null })
+        {
+            _trouble?.GiveUp();
+        }
+
         if (!_isOwnDisturbed)
         {
             _own = null;
@@ -176,7 +182,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return health with { State = HealthState.Gone, Problem = end };
         }
 
-        health = WithSilence(health);
+        health = WithSilence(health, problem);
         if (problem is null)
         {
             var isRecent = RealNow - _recovery?.RealAt < RecoveryShownFor;
@@ -188,7 +194,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var hasCountdown = judge == _ofStories?.Judge && judge != _failed && !hasFailed
             && stories.HasUnfailedStory;
         var timeLeft = hasCountdown ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null;
-        var isFailing = hasFailed || IsPastPass(problem);
+        var isFailing = hasFailed || IsPastPass(problem, judge.Jobs);
         return health with
         {
             State = isFailing ? HealthState.Failing : HealthState.Recovering,
@@ -215,7 +221,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         return (Age < usual || isLimitNew) && !(timeLeft < usual);
     }
 
-    private FrameworkHealth WithSilence(FrameworkHealth health)
+    private FrameworkHealth WithSilence(FrameworkHealth health, Problem? problem)
     {
         var observers = simulator.Observers;
         var silence = RealNow - observers.Silences.Find(Framework)?.Since;
@@ -224,11 +230,13 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             : (TimeSpan?)null;
         var isStopped = observers.Scheduler.View is { IsSuspended: true }
             && observers.Scheduler.Name == Framework.Info.Name;
+        var staysAway = problem is { Kind: ProblemKind.NotSubscribed } && OwesRecovery
+            && RealNow - _trouble?.BlamedSince >= SilenceMin;
         return health with
         {
             SilentFor = silentFor,
             IsProcessStopped = isStopped,
-            MayTurnLimitsOff = (isStopped || silentFor is not null)
+            MayTurnLimitsOff = (isStopped || staysAway || silentFor is not null)
                 && observers.TimeLimits is { AreOff: false, AreEnforced: false },
         };
     }
@@ -413,7 +421,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             && (judge == _failed || mistakes.Max() >= _trouble?.ProblemSince);
     }
 
-    private bool IsPastPass(Problem problem)
+    private bool IsPastPass(Problem problem, JobJudge jobs)
     {
         if (problem.IsFinal)
         {
@@ -422,7 +430,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
         var design = simulator.Options.Design;
         var timeForPass = Limits.Of(design).Prompt - design.CalmTime;
+        var isQueued = jobs.IsQueued && problem == jobs.Problem;
         return problem.AtWorst is null
+            && !isQueued
             && Age >= timeForPass
             && RealNow - _trouble?.BlamedSince >= timeForPass
             && simulator.Observers.TimeLimits.WereOnFor(timeForPass);

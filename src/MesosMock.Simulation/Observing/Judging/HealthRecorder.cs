@@ -5,6 +5,7 @@ namespace MesosMock.Simulation.Judging;
 internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
 {
     private readonly PollSource _source = new(simulator);
+    private readonly QueueTime _queue = new();
     private long _steps = simulator.Observers.Failures.Steps;
     private long _countRestarts = simulator.Observers.Health?.Restarts ?? 0;
     private TimeSpan _assumedCalm;
@@ -78,6 +79,11 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
     /// <summary>Ends the poll with what the judge has found.</summary>
     public void Write(Judge judge)
     {
+        if (_queue.Track(judge))
+        {
+            RestartLimit();
+        }
+
         var isSteady = judge.Problem is null;
         history.Add(Describe(judge) with
         {

@@ -130,6 +130,12 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
     /// <summary>When it came back from its last loss; null if it has not.</summary>
     public Instant? BackAt { get; set; }
 
+    /// <summary>How many launches had overtaken a lost job when this one ended.</summary>
+    public long PlaceAtEnd { get; set; }
+
+    /// <summary>The time after its loss; null until its job runs again.</summary>
+    public RetryWait? Wait { get; set; }
+
     public bool IsRetry { get; init; }
 
     /// <inheritdoc cref="JobMatch.IsCertain"/>

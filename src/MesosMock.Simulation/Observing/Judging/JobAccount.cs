@@ -315,6 +315,11 @@ internal sealed class JobAccount(JobAccounts accounts)
         job.Add(launch);
         LaunchedAt = now;
         Start(launch);
+        if (_lost.Count > 0)
+        {
+            Waits.OnLaunchAhead(launch);
+        }
+
         return launch;
     }
 
@@ -404,6 +409,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         launch.Job.Live--;
         launch.Fate = fate;
         launch.EndedAt = now;
+        Waits.OnEnd(launch);
         if (fate == JobFate.Lost)
         {
             OnLost(launch, now);
@@ -522,9 +528,11 @@ internal sealed class JobAccount(JobAccounts accounts)
         if (!isLost)
         {
             _lost.Remove(job);
+            Waits.OnBack(job.Failed!); // a lost job has a lost launch
             return;
         }
 
+        job.Failed?.Wait = null;
         _lost.Add(job, job);
         _index.Doubt(job);
         if (accounts.HasLostAgent)

@@ -21,6 +21,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private JobLaunch? _waitedFor;
     private TimeSpan _waited;
 
+    // How long one job or another has been lost since the framework was last steady.
+    private TimeSpan _lostFor;
+    private List<Job> _doubtful = [];
+
     // The jobs that ran when the framework had mended the failure; null until then.
     private List<ClusterTask>? _awaited;
     private TimeSpan _watchesUntil;
@@ -48,7 +52,11 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     /// <summary>The time until a lost job that need not be retried makes the verdict weak.
     /// </summary>
-    public TimeSpan PatienceLeft => PatienceOf(_design) - _waited;
+    public TimeSpan PatienceLeft => IsQueued ? Timeout - _lostFor : PatienceOf(_design) - _waited;
+
+    /// <summary>Whether the oldest lost job waits behind other jobs, within the time limit.
+    /// </summary>
+    public bool IsQueued { get; private set; }
 
     /// <summary>Whether a job of the failure still runs, or has only just ended. What the framework
     /// does at its end belongs to the failure.</summary>
@@ -141,6 +149,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         if (isFailure)
         {
+            _lostFor = TimeSpan.Zero;
             OnStep();
         }
     }
@@ -154,7 +163,24 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         _awaited = null;
     }
 
-    public void OnSteady() => _steadyAt = simulator.Now;
+    public void OnSteady()
+    {
+        _steadyAt = simulator.Now;
+        if (_doubtful is [])
+        {
+            _lostFor = TimeSpan.Zero;
+        }
+    }
+
+    /// <summary>A test has ended as weak at a limit of its own. The next test must not inherit the
+    /// rest of a job's wait behind others.</summary>
+    public void EndQueue()
+    {
+        if (IsQueued)
+        {
+            _lostFor = Timeout;
+        }
+    }
 
     /// <summary>Finds nothing at this poll, since no task counts as a job.</summary>
     public void Clear()
@@ -162,6 +188,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         Problem = null;
         Weakness = null;
         Owed = [];
+        IsQueued = false;
+        _doubtful = [];
         _awaitsExitUntil = null;
     }
 
@@ -210,7 +238,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             simulator.Observers.Jobs.TakeAllTasks(presence.Framework);
         }
 
-        _waited = simulator.Observers.TimeLimits.AreOff ? TimeSpan.Zero : _waited + unhindered;
+        CountWait(unhindered);
         _design = expectation.Stated;
         var hasLeft = absence is { IsExit: true };
         var rules = Rules with { HasLeft = hasLeft, HasStatedHealth = expectation.IsHealthStated };
@@ -252,8 +280,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         return Verdicts.Worst([Verdict.Pass, .. ofRepeats, .. strays.Select(rules.OfLost)]);
     }
 
-    /// <summary>What a pass says of the jobs that the account has counted as lost or twice since
-    /// the failure: a clause for each reason.</summary>
+    /// <summary>What a pass says of the jobs that the account has counted as late, lost or twice
+    /// since the failure: a clause for each reason.</summary>
     /// <param name="failedAt">When the failure began; null for the present test's.</param>
     public IReadOnlyList<string> ExplainCounts(Instant? failedAt = null)
     {
@@ -271,8 +299,19 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         var lost = _design.RetriesJobs is false
             ? Account.Lost.Count(job => job.Failed?.LostAt >= since)
             : 0;
-        return lost > 0 ? [JobsText.OfLostWithoutRetries(lost), .. ofTwice] : [.. ofTwice];
+        string[] ofLost = lost > 0 ? [JobsText.OfLostWithoutRetries(lost)] : [];
+        var slowest = Account.Waits.LongWaits
+            .Where(launch => launch.LostAt >= since)
+            .MaxBy(launch => launch.Wait?.Length);
+        string[] ofLate =
+            slowest?.Wait is { } wait ? [wait.Replace(DescribeWeakness(slowest.Job)).Text] : [];
+        return [.. ofLate, .. ofLost, .. ofTwice];
     }
+
+    /// <summary>The lost launches that need no retry, each with the weakness if none comes.
+    /// </summary>
+    public List<(JobLaunch? Launch, Problem Weakness)> ListDoubtful() =>
+        [.. _doubtful.Take(JobsView.ListedMax).Select(job => (job.Failed, DescribeWeakness(job)))];
 
     /// <summary>The newest jobs that have finished twice after a moment.</summary>
     public List<Job> FindTwice(Instant since) =>
@@ -284,8 +323,24 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         _failedAt = null;
         _awaited = null;
         _waitedFor = null;
+        _lostFor = TimeSpan.Zero;
         _awaitsRepeat = false;
         Clear();
+    }
+
+    private void CountWait(TimeSpan unhindered)
+    {
+        _waited += unhindered;
+        if (_doubtful is not [] || Owed is not [])
+        {
+            _lostFor += unhindered;
+        }
+
+        if (simulator.Observers.TimeLimits.AreOff)
+        {
+            _waited = TimeSpan.Zero;
+            _lostFor = TimeSpan.Zero;
+        }
     }
 
     private bool EndsInTime(ClusterTask task)
@@ -334,17 +389,18 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     {
         var lost = LostSince.ToLookup(rules.OfLost);
         List<Job> owed = [.. lost[Verdict.Fail].Take(NamesMax)];
-        List<Job> doubtful = [.. lost[Verdict.Weak].Take(NamesMax)];
+        _doubtful = [.. lost[Verdict.Weak].Take(NamesMax)];
         Owed = owed.ConvertAll(Account.NameOf);
         var isStillLost = _waitedFor is { Job: { IsLost: true } waited }
             && waited.Failed == _waitedFor && rules.OfLost(waited) == Verdict.Weak;
         if (!isStillLost)
         {
-            _waitedFor = doubtful.FirstOrDefault()?.Failed;
+            _waitedFor = _doubtful.FirstOrDefault()?.Failed;
             _waited = TimeSpan.Zero;
         }
 
-        // A later retry would be weak as well, so there is no need to wait for it.
+        var oldest = _waitedFor ?? owed.FirstOrDefault()?.Failed;
+        IsQueued = oldest is not null && _lostFor < Timeout && Account.Waits.IsQueued(oldest);
         if (_waitedFor is { Job: var job } && (rules.HasLeft || PatienceLeft <= TimeSpan.Zero))
         {
             Weakness = DescribeWeakness(job);
@@ -355,8 +411,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             return DescribeMissing(owed);
         }
 
-        return doubtful is [var first, ..] && Weakness is null
-            ? DescribeMissing(doubtful) with { AtWorst = DescribeWeakness(first) }
+        return _doubtful is [var first, ..] && Weakness is null
+            ? DescribeMissing(_doubtful) with { AtWorst = DescribeWeakness(first) }
             : null;
     }
 

@@ -79,6 +79,15 @@ internal static class JobsText
         _ => $"jobs finished twice, the last of them: {string.Join(", ", names)}",
     };
 
+    /// <summary>Such as <c>job-1 ran again after 46 s, behind 10 other jobs</c>.</summary>
+    public static string OfLateRetry(Problem retry)
+    {
+        var time = SpanText.Rough(TimeSpan.FromSeconds(retry.Found));
+        var text = $"{retry.ListTasks(NamesMax)} ran again after {time}";
+        var ahead = (int)retry.Expected;
+        return ahead > 0 ? $"{text}, behind {Counts.Of(ahead, "other job")}" : text;
+    }
+
     public static string OfLostWithoutRetries(int count)
     {
         var jobs = count == 1 ? "1 job is" : $"{count:N0} jobs are";

@@ -129,7 +129,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
             or ProblemKind.Unanswered => Damage.Dead,
         ProblemKind.Removed or ProblemKind.NewId or ProblemKind.NoTask or ProblemKind.WorkMissing
             or ProblemKind.TaskStarting or ProblemKind.WorkUnfinished
-            or ProblemKind.JobGivenUp => Damage.Lost,
+            or ProblemKind.JobGivenUp or ProblemKind.JobRetriedLate => Damage.Lost,
         ProblemKind.WorkTwice or ProblemKind.TooManyTasks or ProblemKind.HealthyTaskCopied
             or ProblemKind.WorkFinishedTwice or ProblemKind.JobNotOver
             or ProblemKind.JobRepeated or ProblemKind.AppGrown or ProblemKind.CopyLasted
@@ -147,6 +147,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     {
         _ when Kind == ProblemKind.ReplacementUncertain => FrameworkDesign.HealthyKey,
         _ when Kind == ProblemKind.CopyLasted => FrameworkDesign.TimeoutKey,
+        _ when Kind == ProblemKind.JobRetriedLate => FrameworkDesign.TimeoutKey,
         Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,
         Guess.RunsJobsOnce => FrameworkDesign.RepeatsJobsKey,
         Guess.KeepsHealthyTasks => FrameworkDesign.ReplacesHealthyTasksKey,
@@ -225,6 +226,7 @@ internal enum ProblemKind
     AppGrown,
     CopyLasted,
     CopyNotKilled,
+    JobRetriedLate,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>

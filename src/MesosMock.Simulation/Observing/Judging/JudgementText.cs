@@ -134,6 +134,7 @@ internal static class JudgementText
             ProblemKind.WorkFinishedTwice => $"{tasks} finished twice",
             ProblemKind.JobRepeated => $"{tasks} ran again after it had finished",
             ProblemKind.JobGivenUp => $"{tasks} did not run again after {problem.Found} tries",
+            ProblemKind.JobRetriedLate => JobsText.OfLateRetry(problem),
             ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} is unhealthy",
             ProblemKind.TaskUnhealthy => $"{found} are unhealthy",
             ProblemKind.UpgradeUnfinished =>

@@ -2,15 +2,28 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Decides whether a failed job is shown as "waiting" for its retry or as "lost". It is
-/// waiting for as long as a judge would wait before it calls the framework weak.</summary>
+/// <summary>Decides whether a failed job is "waiting" for its retry or "lost". It waits for a
+/// quarter of the time limit, and for all of it while jobs that were launched later run.</summary>
 internal sealed class RetryWaits(Simulator simulator)
 {
+    private readonly Queue<JobLaunch> _longWaits = new();
+
+    // The live launches that came while a job was lost, and when the last such one ended.
+    private readonly HashSet<JobLaunch> _ahead = [];
+    private Instant? _aheadUntil;
+    private long _launches;
+
     // When a judge last found that the framework could not retry a job.
     private Instant _hinderedAt;
 
     // Jobs that failed before this moment stay "lost", even if offers are withheld later.
     private Instant _overdueUntil;
+
+    /// <summary>The newest lost launches whose retries came late, behind other jobs.</summary>
+    public IEnumerable<JobLaunch> LongWaits => _longWaits;
+
+    private TimeSpan Patience =>
+        JobJudge.PatienceOf(simulator.Options.Design) * simulator.Clock.Speed;
 
     private bool MayWait =>
         simulator.Options.Design.RetriesJobs is not false
@@ -22,6 +35,44 @@ internal sealed class RetryWaits(Simulator simulator)
         _overdueUntil = FindOverdueUntil();
         _hinderedAt = simulator.Now;
     }
+
+    /// <summary>The framework has launched a job while another one is lost.</summary>
+    public void OnLaunchAhead(JobLaunch launch)
+    {
+        _overdueUntil = FindOverdueUntil();
+        _ahead.Add(launch);
+        _launches++;
+    }
+
+    public void OnEnd(JobLaunch launch)
+    {
+        launch.PlaceAtEnd = _launches;
+        if (_ahead.Remove(launch))
+        {
+            _aheadUntil = simulator.Now;
+        }
+    }
+
+    /// <summary>The job of a lost launch runs again, by a retry or by that launch's return.
+    /// </summary>
+    public void OnBack(JobLaunch lost)
+    {
+        var waited = (simulator.Now - lost.LostAt).GetValueOrDefault();
+        lost.Wait = new(waited, JobsAhead: _launches - lost.PlaceAtEnd);
+        if (waited >= Patience && IsQueued(lost))
+        {
+            _longWaits.Enqueue(lost);
+        }
+
+        if (_longWaits.Count > JobsView.ListedMax)
+        {
+            _longWaits.Dequeue();
+        }
+    }
+
+    /// <summary>Whether other jobs have followed a lost launch, and its job still waits.</summary>
+    public bool IsQueued(JobLaunch lost) =>
+        _launches > lost.PlaceAtEnd && lost.LostAt > FindOverdueUntil();
 
     public JobsView? Describe(JobAccount account, FrameworkId framework)
     {
@@ -44,9 +95,27 @@ internal sealed class RetryWaits(Simulator simulator)
 
     private Instant FindOverdueUntil()
     {
-        var patience = JobJudge.PatienceOf(simulator.Options.Design) * simulator.Clock.Speed;
-        var hasHadTime =
-            simulator.Now - _hinderedAt >= patience && !simulator.Observers.TimeLimits.AreOff;
-        return hasHadTime ? simulator.Now + -patience : _overdueUntil;
+        var now = simulator.Now;
+        var isBusy = _ahead.Count > 0 || now - _aheadUntil < Patience;
+        var limit = simulator.Options.Design.Timeout ?? Steadiness.RecoveryTimeout;
+        var wait = isBusy ? limit * simulator.Clock.Speed : Patience;
+        var until = now + -wait;
+        var hasHadTime = until >= _hinderedAt && until >= simulator.Observers.TimeLimits.OnAt;
+        return hasHadTime && until > _overdueUntil ? until : _overdueUntil;
     }
+}
+
+/// <summary>How long a lost job has waited until it ran again.</summary>
+/// <param name="Length">In the cluster's time.</param>
+/// <param name="JobsAhead">How many other jobs were launched meanwhile.</param>
+internal sealed record RetryWait(TimeSpan Length, long JobsAhead)
+{
+    /// <summary>Tells of this wait in place of a problem that has called the job lost.</summary>
+    public Problem Replace(Problem ofLostJob) => ofLostJob with
+    {
+        Kind = ProblemKind.JobRetriedLate,
+        Found = Length.TotalSeconds,
+        Expected = JobsAhead,
+        Guess = Guess.None,
+    };
 }

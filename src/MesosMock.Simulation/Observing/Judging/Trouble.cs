@@ -12,6 +12,8 @@ internal sealed class Trouble(Instant began)
     // Since when each task has had a problem. That goes on while the line says "not subscribed".
     private readonly Dictionary<Damage, Dictionary<string, Instant>> _sinceByTask = [];
     private Problem? _problem;
+    private Job? _lostJob;
+    private bool _isGivenUp;
 
     public Instant Began { get; } = began;
 
@@ -25,9 +27,14 @@ internal sealed class Trouble(Instant began)
     /// <summary>Whether a failure has done harm, unlike tasks that merely start.</summary>
     public bool IsHarm { get; private set; }
 
-    /// <summary>Whether the framework has killed or copied a healthy task. Its line must not call
-    /// the end of that a recovery.</summary>
-    public bool IsPastMending => _problem is { IsOfHealthyTask: true };
+    /// <summary>Whether the end of the problem is no recovery: the framework has killed or copied a
+    /// healthy task, or the judge has only stopped waiting.</summary>
+    public bool IsPastMending => _problem is { IsOfHealthyTask: true }
+        || _lostJob is { IsLost: true, Account.AreAlike: false }
+        || _isGivenUp;
+
+    /// <summary>A story's verdict is weak, and the judge's suspicion is still there.</summary>
+    public void GiveUp() => _isGivenUp = true;
 
     public void Add(Problem problem, Judge judge, bool isHarm, Instant changedAt)
     {
@@ -48,7 +55,8 @@ internal sealed class Trouble(Instant began)
             _sinceByTask.Clear();
         }
 
-        var gap = FindOldestGap(problem, judge);
+        _lostJob = FindLostJob(problem, judge.Jobs.Account);
+        var gap = _lostJob?.Failed?.LostAt ?? FindOldestGap(problem, judge);
         IEnumerable<string> tasks = problem.Tasks is [] ? [Unnamed] : problem.Tasks.Distinct();
         var since = tasks.ToDictionary(
             task => task, task => gap ?? before.GetValueOrDefault(task, changedAt));
@@ -56,17 +64,16 @@ internal sealed class Trouble(Instant began)
         ProblemSince = since.Values.Min();
     }
 
-    /// <summary>When the work that has been missing longest stopped running.</summary>
+    private static Job? FindLostJob(Problem problem, JobAccount jobs) =>
+        problem is { Kind: ProblemKind.WorkMissing, Expected: 0, Tasks: [var oldest, ..] }
+            ? jobs.Lost.FirstOrDefault(job => jobs.NameOf(job) == oldest)
+            : null;
+
+    /// <summary>When the service that has been missing longest stopped running.</summary>
     /// <returns>Null for another problem, and if some of the work has never been launched.
     /// </returns>
     private static Instant? FindOldestGap(Problem problem, Judge judge)
     {
-        if (problem is { Kind: ProblemKind.WorkMissing, Expected: 0, Tasks: [var oldest, ..] })
-        {
-            var jobs = judge.Jobs.Account;
-            return jobs.Lost.FirstOrDefault(job => jobs.NameOf(job) == oldest)?.Failed?.LostAt;
-        }
-
         var lack = (int)(problem.Expected - problem.Found);
         if (problem.Kind is not (ProblemKind.WorkMissing or ProblemKind.TaskStarting) || lack <= 0)
         {

@@ -308,6 +308,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public void ExplainCounts(JobJudge jobs)
     {
+        End.Retries.Follow(jobs, End.Weakness);
         var reasons = jobs.ExplainCounts(head.Time);
         if (!reasons.SequenceEqual(End.JobReasons))
         {
@@ -379,7 +380,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         var delay = cause.FindDelay();
         var planned = cause.FindPlannedStep();
-        var pending = new Pending(owed, delay, planned, planned?.Describe(simulator.Now));
+        Pending pending = new(owed, delay, planned, planned?.Describe(simulator.Now), End.Weakness);
         if (!IsFollowed && _view?.Pending == pending && !KeepsFailing)
         {
             return _view.Story;
@@ -580,7 +581,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     /// <summary>What changes the snapshot of a story that is no longer recorded.</summary>
     private sealed record Pending(
-        string? Owed, string? Delay, PlannedStep? Planned, string? Countdown);
+        string? Owed, string? Delay, PlannedStep? Planned, string? Countdown, Problem? Weakness);
 
     private sealed record CachedView(ActionStory Story, Pending Pending);
 }

@@ -47,7 +47,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public Instant ProblemSeenAt { get; private set; }
 
     /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness => _passed.Weakness ?? Judgement.Weakness;
+    public Problem? Weakness => Retries.Revise(_passed.Weakness ?? Judgement.Weakness);
+
+    public LateRetries Retries { get; } = new();
 
     /// <summary>The longest real time for which the framework was to blame for a problem.
     /// </summary>
@@ -82,7 +84,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <inheritdoc cref="ActionStory.TimeToRecover"/>
     public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
         ? Failures.Longest
-        : (Failures.BackAt ?? (_firstRecovery ?? _recovery)?.At) - (FailedAt ?? start);
+        : (Failures.BackAt ?? Retries.FindEnd(Weakness, (_firstRecovery ?? _recovery)?.At))
+            - (FailedAt ?? start);
 
     /// <summary>Whether the work that is missing is not that of this story's one failure.</summary>
     public bool LacksOnlyOtherWork =>
@@ -143,7 +146,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public void OnEffectOfNextAction()
     {
         var isTimed = simulator.Observers.TimeLimits.WereOnFor(Prompt);
-        var problem = isTimed && !_hasNextEffect ? FindUnmended(start) : null;
+        var mayFail = isTimed && Problem?.AtWorst is null;
+        var problem = mayFail && !_hasNextEffect ? FindUnmended(start) : null;
         _leftToNextAction ??= problem?.Length >= Prompt * simulator.Clock.Speed ? problem : null;
         _hasNextEffect = true;
         _isRecoveryOvertaken = _recovery is not null;
@@ -245,7 +249,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="calmLeft">The time for which the framework must still stay steady.</param>
     public StoryFacts GatherFacts(
         bool isFollowed, PlannedStep? planned, bool copesWithRatio, TimeSpan calmLeft) =>
-        new(Judgement, Problem, _passed, cause.Miss)
+        new(Retries.Revise(Judgement), Problem, Retries.Revise(_passed), cause.Miss)
         {
             IsFollowed = isFollowed,
             CalmLeft = calmLeft,

@@ -80,6 +80,10 @@ internal sealed class SteadyCondition : StateCondition
         if (_decision.IsFinal && !isPartOfWait)
         {
             observers.Awaited.JudgedUpTo = simulator.Journal.Last;
+            if (Judgement.Verdict == Verdict.Weak)
+            {
+                observers.Awaited.Judge?.Jobs.EndQueue();
+            }
         }
     }
 
