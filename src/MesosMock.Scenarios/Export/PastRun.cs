@@ -11,8 +11,6 @@ internal sealed class PastRun
     private const int PageSize = 4_096;
 
     private readonly List<DoneAction> _actions = [];
-    private readonly List<Absence> _absences = [];
-    private readonly Dictionary<string, JournalEntry> _closedStreams = [];
     private JournalEntry? _pendingAction;
     private bool _hasSeenTask;
 
@@ -48,8 +46,6 @@ internal sealed class PastRun
 
     /// <summary>The actions that were not refused, the oldest first.</summary>
     public IReadOnlyList<DoneAction> Actions => _actions;
-
-    public IReadOnlyList<Absence> Absences => _absences;
 
     /// <summary>Whether the journal has dropped entries.</summary>
     public bool HasGaps { get; }
@@ -87,14 +83,6 @@ internal sealed class PastRun
                 break;
             case { EventType: EventType.Subscribed }:
                 FirstSubscription ??= entry;
-                if (_closedStreams.Remove(entry.Framework ?? "", out var closed))
-                {
-                    _absences.Add(new(closed, entry));
-                }
-
-                break;
-            case { StreamChange: StreamChange.ClosedByClient, Framework: { } name }:
-                _closedStreams[name] = entry;
                 break;
             case { Kind: JournalKind.Event, Task: not null, State: not null }:
                 _hasSeenTask = true;
@@ -118,12 +106,6 @@ internal sealed class PastRun
             _actions.Add(new DoneAction(action, parsed, summary.Facts));
         }
     }
-}
-
-/// <summary>A framework has closed its own stream, and has subscribed again later.</summary>
-internal sealed record Absence(JournalEntry Closed, JournalEntry Subscribed)
-{
-    public bool Covers(long entry) => Closed.Sequence < entry && entry < Subscribed.Sequence;
 }
 
 /// <summary>An action that the cluster has carried out.</summary>
@@ -159,6 +141,9 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
     public StoryHit? Hit { get; init; }
 
     public bool IsRepeated => Hit is not null;
+
+    /// <summary>The stop by hand that the action repeats; null for other actions.</summary>
+    public ManualStop? Stop { get; init; }
 
     /// <summary>Whether that failure hit a task before it ran.</summary>
     public bool HitsStart => Hit?.Facts is { Agents: [], Tasks: [{ HasRun: false }] };

@@ -352,7 +352,9 @@ internal sealed class ScenarioSteps(
         }
 
         // A repeated failure may find its task gone. [told] then says whether that matters.
-        var isOptional = step is { Action.IsRepeated: true, When: not null } && step != First;
+        // An optional restart revives no framework that has crashed.
+        var isOptional = step != First
+            && step is { Action.IsRepeated: true, When: not null } or { Action.Stop: not null };
         yield return Table(
             ("after", PauseOf(awaitsAge ? age : step.After - waited)),
             ("when", awaitsAge ? acknowledged : Join([awaitedTasks, acknowledged])),
@@ -363,7 +365,7 @@ internal sealed class ScenarioSteps(
             ("down", PauseOf(step.Down) ?? (line == Step.Pause ? "0s" : null)),
             ("id", id),
             (Optional, isOptional ? "true" : null));
-        if (step.Story is { } story)
+        if (step is { Story: { } story, Action.Stop: null })
         {
             // Leave out the framework's output: it may have secrets, and the scenario file is meant
             // to be committed.

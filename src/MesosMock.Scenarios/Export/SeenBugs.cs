@@ -1,4 +1,5 @@
 using Finding = MesosMock.Simulation.Lint.Finding;
+using LintCatalogue = MesosMock.Simulation.Lint.LintCatalogue;
 using TaskTwoCopies = MesosMock.Simulation.Lint.TaskTwoCopies;
 
 namespace MesosMock.Scenarios.Export;
@@ -250,7 +251,7 @@ internal sealed class SeenBugs
     private string? DescribeProblem(WrittenStep step)
     {
         var problem = step == _written[^1] ? FindLasting(step) : FindUnrecovered(step);
-        return problem?.Text;
+        return step.Story?.CauseAtStop ?? problem?.Text;
     }
 
     private LastingProblem? FindLasting(WrittenStep step)
@@ -274,7 +275,8 @@ internal sealed class SeenBugs
             .Select(time => time - end)
             .Where(span => span <= PlannedMax);
         var stories = _written.Select(step => step.Story).OfType<ActionStory>();
-        var untilProblems = stories.Select(story => story.Time + FindProblemStart(story) - end);
+        var untilProblems = stories.Select(
+            story => _steps.FindRunningTime(end, story.Time + FindProblemStart(story)));
         var pausesForChanges = untilPlannedChanges.Concat(untilProblems)
             .Where(span => span > TimeSpan.Zero)
             .Select(span => span + Moment);
@@ -285,7 +287,7 @@ internal sealed class SeenBugs
                                 where !seesCopies || finding.Rule != TaskTwoCopies.RuleId
                                 let time = isPart ? finding.Last : finding.First
                                 where time >= _written[0].Action.Entry.Time
-                                select PauseFor(finding, time - end);
+                                select PauseFor(finding, FindTimeUntil(finding, end, time));
 
         var pause = pausesForFindings.Aggregate(default(ExportPause), ExportPause.Cover)
             .AtLeast(pausesForChanges.DefaultIfEmpty().Max());
@@ -293,6 +295,13 @@ internal sealed class SeenBugs
             ? pause.AtLeast(PausedLintTime * _steps.Speed)
             : pause;
     }
+
+    /// <summary>A rule with a time limit may have fired because the framework stood still.
+    /// </summary>
+    private TimeSpan FindTimeUntil(Finding finding, Instant from, Instant foundAt) =>
+        LintCatalogue.All.Any(rule => rule.Id == finding.Rule && rule.DependsOnTime)
+            ? foundAt - from
+            : _steps.FindRunningTime(from, foundAt);
 
     /// <summary>RECON-MISSING may come 126 s after a failover: 6 s until SUBSCRIBED, and the rule's
     /// 2 min. Each run needs the first part, and only a run without a RECONCILE needs the second.

@@ -14,12 +14,8 @@ internal sealed class StepList
     // for at most this time.
     private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
 
-    // The time in which the master notices that a killed process has lost its stream.
-    private static readonly TimeSpan StopLead = TimeSpan.FromSeconds(1);
-
     private readonly List<DoneAction> _jumps;
-    private readonly List<Absence> _absences;
-    private readonly HashSet<Absence> _repeatedAbsences = [];
+    private readonly ClusterView _view;
     private readonly ExportScope _scope;
     private readonly StartState _start;
     private readonly AgentsByTasks _agents;
@@ -65,6 +61,7 @@ internal sealed class StepList
         }
 
         _scope = scope;
+        _view = view;
         _start = start;
         _stories = view.Stories.ToDictionary(story => story.Sequence);
         foreach (var end in view.Stories.Select(story => story.SinceRepair()).OfType<ActionStory>())
@@ -74,28 +71,29 @@ internal sealed class StepList
 
         Speed = view.Options.Speed;
         _lastRule = view.Options.Faults.Count;
-        var actions = repeated.Actions.Concat(run.Actions)
-            .OrderBy(action => action.Entry.Time)
-            .ThenBy(action => action.Entry.Sequence)
-            .ToList();
+        var actions = InOrder(repeated.Actions.Concat(run.Actions));
         var exported = actions.FindAll(IsExported);
         _jumps = exported.FindAll(action => action.Facts.TimeJump > TimeSpan.Zero);
         var agents = view.Options.Agents.Sum(group => group.Count);
         _agents = new AgentsByTasks(exported, agents, scope.FindBlamedReplicas(view), start);
         _names = new LastingNames(run, view, start, exported, _agents);
-
-        // If the mock runs the process, each stop by the user is an action already.
-        var ofUser = view.Scheduler is null ? run.Absences : [];
-        _absences = [.. ofUser.Where(absence => absence.Closed.Framework == Framework?.Info.Name)];
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
         {
             _newRuleNumbers[number] = number;
         }
 
-        foreach (var action in actions)
+        var stops = RepeatedStops.Find(exported, scope, Framework?.Info.Name, view);
+        foreach (var action in InOrder(actions.Concat(stops)))
         {
-            Add(action, IsExported(action));
+            if (action.Stop is { } stop)
+            {
+                AddStop(action, stop, exported.Find(next => next.Entry.Sequence > stop.Sequence));
+            }
+            else
+            {
+                Add(action, IsExported(action));
+            }
         }
 
         _stop?.Down = Durations.Min(view.Now - _stop.Action.Entry.Time, DownMax);
@@ -118,7 +116,9 @@ internal sealed class StepList
     public bool LacksMessageChange { get; private set; }
 
     /// <summary>Whether the framework was away at an action, and no step repeats that.</summary>
-    public bool LacksAbsence { get; private set; }
+    public bool LacksAbsence => _steps.Exists(step =>
+        StoryOf(step.Action) is { Moment.WasAway: true } story
+        && !_steps.Exists(other => other.Action.Stop?.Covers(story.Sequence) is true));
 
     /// <summary>How long the pauses between the scenario's steps take, in real time.</summary>
     public TimeSpan RealTime { get; private set; }
@@ -135,6 +135,24 @@ internal sealed class StepList
             && _lastShortage > step.Action.Entry.Sequence;
         return isUndone || isReplaced || _lastHealAll > step.Action.Entry.Sequence;
     }
+
+    /// <summary>The time between two moments, without that in which the framework stood still.
+    /// </summary>
+    public TimeSpan FindRunningTime(Instant from, Instant until)
+    {
+        if (_view.DebuggerStops is [])
+        {
+            return until - from;
+        }
+
+        // A failure that ends by itself takes as long whatever the framework does.
+        var changes = _steps.Where(step => step.Line is not null).SelectMany(FindPlannedChanges);
+        var lastChange = changes.Where(time => time < until).Append(from).Max();
+        return until - from - DebuggerStop.Sum(_view.DebuggerStops, lastChange, until);
+    }
+
+    private static List<DoneAction> InOrder(IEnumerable<DoneAction> actions) =>
+        [.. actions.OrderBy(action => action.Entry.Time).ThenBy(action => action.Entry.Sequence)];
 
     private void Add(DoneAction action, bool isExported)
     {
@@ -163,7 +181,6 @@ internal sealed class StepList
             return;
         }
 
-        RepeatAbsence(action, _stories.GetValueOrDefault(action.Entry.Sequence));
         var step = new WrittenStep(action);
         _steps.Add(step);
         var whyNot = SetLineOrExplain(step, undone);
@@ -202,7 +219,6 @@ internal sealed class StepList
 
     private void AddRepeated(DoneAction action)
     {
-        RepeatAbsence(action, action.Origin);
         var step = new WrittenStep(action) { Story = action.Story };
         if (_steps.LastOrDefault()?.Action.Origin != action.Origin)
         {
@@ -219,40 +235,58 @@ internal sealed class StepList
         AdvanceTime(step);
     }
 
-    /// <summary>Stops the framework before a failure that came while its user had stopped it, as in
-    /// an IDE. A framework that hears of the failure would not need to reconcile.</summary>
-    private void RepeatAbsence(DoneAction failure, ActionStory? story)
+    private ActionStory? StoryOf(DoneAction action) =>
+        action.Origin ?? _stories.GetValueOrDefault(action.Entry.Sequence);
+
+    /// <param name="action">The action that stands for the stop.</param>
+    /// <param name="stop">The stop.</param>
+    /// <param name="next">The exported action that follows it; null for none.</param>
+    private void AddStop(DoneAction action, ManualStop stop, DoneAction? next)
     {
-        if (story?.Moment is not { WasAway: true } moment)
+        var previous = _steps.FindLast(step => step.Line is not null);
+        var unheard = next is not null && stop.Covers(next.Entry.Sequence) ? next : null;
+        var back = action.Entry with
         {
-            return;
-        }
-
-        var absence = _absences.Find(absence => absence.Covers(story.Sequence));
-        if (absence is null || _scope.IsPreparation(story.Sequence))
-        {
-            LacksAbsence = true;
-            return;
-        }
-
-        // A ratio that was set during the absence may have hit only after it.
-        if (!absence.Covers(failure.Entry.Sequence) || !_repeatedAbsences.Add(absence))
-        {
-            return;
-        }
-
-        var entry = absence.Closed with { Time = failure.Entry.Time + StopLead.Negate() };
-        var kill = ActionLines.Parse(SchedulerActions.Kill)!; // the line is a constant
-        var step = new WrittenStep(new(entry, kill, ActionFacts.None))
+            Sequence = stop.Return?.Sequence ?? long.MaxValue,
+            Time = FindReturn(stop, hasUnheardAction: unheard is not null),
+        };
+        var step = new WrittenStep(action)
         {
             Line = Step.Restart,
-            Down = FindDowntime(failure.Entry, absence.Subscribed) + (StopLead / Speed),
-            Moment = moment,
+            Down = FindDowntime(action.Entry, back),
+            Moment = unheard is null ? null : StoryOf(unheard)?.Moment,
+            IsPreparation = unheard is null && _scope.IsPreparation(stop.Sequence),
         };
         step.Notes.Add("The framework was down. Delete this step if you had not stopped it.");
         _steps.Add(step);
         AdvanceTime(step);
         RealTime += step.Down;
+        _recoveredAt = back.Time > _recoveredAt ? back.Time : _recoveredAt;
+        if (previous is not null)
+        {
+            // A restart must not forestall a crash at the failure before it.
+            step.After = Durations.Max(step.After, ManualStops.CrashTime * Speed);
+            RepeatedStops.SplitStory(previous, step, stop);
+        }
+    }
+
+    /// <summary>Leaves out the downtime in which nothing could happen any more.</summary>
+    private Instant FindReturn(ManualStop stop, bool hasUnheardAction)
+    {
+        if (stop.Return is not { Time: var returnedAt })
+        {
+            var lastAction = _stories.Values.Max(story => story.Time);
+            return lastAction + Durations.Min(_view.Now - lastAction + RepeatedStops.Lead, DownMax);
+        }
+
+        if (hasUnheardAction || _lastPlannedChange > stop.Time)
+        {
+            return returnedAt;
+        }
+
+        var isBeforeFailure = End is null || _scope.IsPreparation(stop.Sequence);
+        var longest = isBeforeFailure ? RepeatedStops.Lead : _start.Expectation.Timeout;
+        return stop.Time + Durations.Min(returnedAt - stop.Time, longest * Speed);
     }
 
     /// <summary>The journal has simulated time, but <c>down</c> is real time.</summary>
@@ -413,6 +447,11 @@ internal sealed class StepList
         var gap = (action.Entry.Time - End) ?? TimeSpan.Zero;
         var longest = FindLongestPause(step) ?? gap;
         step.After = Durations.Max(Durations.Min(gap, longest), TimeSpan.Zero);
+        if (End is { } end)
+        {
+            step.After = FindRunningTime(end, end + step.After);
+        }
+
         RealTime += (step.AwaitsJob ? gap : step.After) / Speed;
 
         var sequence = action.Entry.Sequence;

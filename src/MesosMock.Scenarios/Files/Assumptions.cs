@@ -36,6 +36,9 @@ internal sealed record Assumptions : JudgeSettings
     /// must end.</summary>
     public bool AllowsDebugger { get; init; }
 
+    /// <summary>Whether the user is asked for a <c>restart</c> that the mock cannot do.</summary>
+    public bool AsksForRestarts { get; init; }
+
     /// <summary>Whether the scenario's own steps wait for its injected failures to end, as in a
     /// <c>grade</c> check.</summary>
     public bool KnowsEndOfFailure { get; init; }

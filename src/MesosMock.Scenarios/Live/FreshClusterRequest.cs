@@ -5,9 +5,6 @@ namespace MesosMock.Scenarios.Live;
 /// </summary>
 internal sealed class FreshClusterRequest : IClusterHost
 {
-    private const string CannotStop =
-        "the mock cannot stop your framework as you did; export the story, and run that";
-
     private readonly TaskCompletionSource<PlayedScenario?> _asked =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -56,9 +53,7 @@ internal sealed class FreshClusterRequest : IClusterHost
                 LacksMessageChange = earlier?.LacksMessageChange ?? scenario.LacksMessageChange,
                 Repeats = FindRepeated(chosen, earlier, view),
             };
-            var lacksProcess =
-                view.Scheduler is null && LiveReplay.Read(next).Scenario is { NeedsProcess: true };
-            return lacksProcess ? CannotStop : Replay(next);
+            return Replay(next);
         }
 
         var isUntouched = source.Story is null

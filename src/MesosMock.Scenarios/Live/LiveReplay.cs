@@ -18,11 +18,17 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
     private const string WithoutMessageChange = "; the edit or loss of a message was left out";
 
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
+
     /// <summary>Receives why the run does not count, before the next attempt begins.</summary>
     public Action<string> OnMiss { get; init; } = _ => { };
 
     /// <inheritdoc cref="RunPlan.OnPrepared"/>
     public Action OnPrepared { get; init; } = () => { };
+
+    /// <summary>Receives the new outcome if the reason of a failed or weak replay is withdrawn
+    /// after its end.</summary>
+    public Func<PlayOutcome, Task> OnWithdrawn { get; init; } = _ => Task.CompletedTask;
 
     public static LoadedScenario Read(PlayedScenario played) =>
         ScenarioReader.Read(CheckEntry.ReplayId, played.Body, ScenarioOverrides.None);
@@ -35,6 +41,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         {
             EndsAtFailure = true,
             AllowsDebugger = true,
+            AsksForRestarts = true,
             IsSupervised = isSupervised,
             Design = scenario.Server.Cluster.Design,
         };
@@ -77,7 +84,17 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             return missed;
         }
 
-        var outcome = WatchedRun.Weigh(Conclude(result), result, ofUser);
+        if (FindBrokenRules(result) is not [])
+        {
+            if (await FindWithdrawalAsync(result) is { } withdrawn)
+            {
+                return withdrawn;
+            }
+
+            live.Supervisor?.RunInBackground(token => AwaitWithdrawalAsync(result, token));
+        }
+
+        var outcome = WatchedRun.Weigh(WeighStops(Conclude(result), result), result, ofUser);
         if (outcome.Verdict == Verdict.Pass && HasNoFailure(scenario))
         {
             var sentence = $"{outcome.Sentence}; {HadNoFailure}";
@@ -111,6 +128,63 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             Sentence = $"{outcome.Sentence}; {attempts}",
             Summary = isPlainPass ? attempts : $"{outcome.Summary}; {attempts}",
         };
+    }
+
+    /// <summary>Adjusts an outcome for the stops of a framework that the user runs.</summary>
+    public static PlayOutcome WeighStops(PlayOutcome outcome, ScenarioResult result)
+    {
+        var endsInAbsence = result.Steps.Any(step => StoryStops.IsAbsence(step.Problem));
+        return (outcome.Verdict, result.ByHand) switch
+        {
+            (Verdict.Pass, { WhyNoPass: { } why }) => new(outcome.Title, Verdicts.Broken, why),
+            (Verdict.Pass, { Unverified: { } clause }) =>
+                outcome with { Summary = $"recovered{JudgementText.NotVerified([clause])}" },
+            (Verdict.Fail, { CauseAtStop: { } cause }) when endsInAbsence =>
+                outcome with { Sentence = cause, Summary = cause },
+            _ => outcome,
+        };
+    }
+
+    /// <summary>The outcome of a replay whose only reasons were findings that the linter has
+    /// withdrawn since; null for any other replay.</summary>
+    public static PlayOutcome? FindWithdrawal(ScenarioResult result, LintView lint)
+    {
+        var rules = FindBrokenRules(result);
+        if (rules is [] || lint.Findings.Any(finding => rules.Contains(finding.Rule)))
+        {
+            return null;
+        }
+
+        var sentence = $"{rules[0]} is withdrawn; replay again for a verdict";
+        return new(result.Scenario.Name, Verdicts.Broken, sentence);
+    }
+
+    /// <returns>Empty unless the linter alone has made the result failed or weak.</returns>
+    private static string[] FindBrokenRules(ScenarioResult result)
+    {
+        var rules = result.Steps.Where(step => step.Verdict is Verdict.Fail or Verdict.Weak)
+            .Select(step => step.BrokenRule)
+            .ToList();
+        return rules.Contains(null) ? [] : [.. rules.OfType<string>()];
+    }
+
+    private ValueTask<PlayOutcome?> FindWithdrawalAsync(ScenarioResult result) =>
+        live.Server.ReadAsync(cluster =>
+            FindWithdrawal(result, cluster.Simulator.Observers.Linter?.View ?? LintView.Off));
+
+    private async Task AwaitWithdrawalAsync(
+        ScenarioResult result, CancellationToken cancellationToken)
+    {
+        using var polls = new PeriodicTimer(PollInterval, live.Time);
+        while (await polls.WaitForNextTickAsync(cancellationToken))
+        {
+            var reading = FindWithdrawalAsync(result).AsTask();
+            if (await reading.WaitAsync(cancellationToken) is { } outcome)
+            {
+                await OnWithdrawn(outcome);
+                return;
+            }
+        }
     }
 
     /// <summary>Asks for a fresh cluster if the run does not count, and waits until that ends this

@@ -281,7 +281,9 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
                 return Task.FromResult(LineOutcome.Refused("the process has exited"));
             }
 
-            return run.Process.StopAsync(line, step.Down);
+            return run.ByHand.Plays(line)
+                ? run.ByHand.AskAsync(step)
+                : run.Process.StopAsync(line, step.Down);
         }
 
         // A variable's value may come from the framework, so validating the action line when the

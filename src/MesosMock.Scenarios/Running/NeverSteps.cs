@@ -51,6 +51,7 @@ internal sealed class NeverSteps(ScenarioRun run)
         run.Results.Record(run.ResultOf(step, StepVerdict.OfViolatedNever(step), never.Began) with
         {
             Violation = violation,
+            BrokenRule = never.BrokenRule,
             Details = [violation, $"it happened {time} after the step began"],
             Evidence = run.Results.EvidenceSince(Math.Max(never.Since, run.NewestDo)),
         });

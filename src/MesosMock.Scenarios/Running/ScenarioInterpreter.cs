@@ -61,7 +61,7 @@ internal sealed class ScenarioInterpreter
 
         _nevers.CheckAll();
         _actions.AdvanceBackgroundSteps();
-        if (_run.IsOver)
+        if (_run.IsOver || _run.ByHand.AwaitsUser)
         {
             return;
         }
@@ -224,6 +224,7 @@ internal sealed class ScenarioInterpreter
             }
         }
 
+        var waitedBefore = _run.ByHand.Waited;
         while ((IsPausing() && !IsDecidedByExit) || _run.Stops.IsStopped)
         {
             yield return true;
@@ -237,6 +238,8 @@ internal sealed class ScenarioInterpreter
 
         bool IsPausing()
         {
+            due += _run.ByHand.Waited - waitedBefore;
+            waitedBefore = _run.ByHand.Waited;
             var now = _run.Cluster.Now;
             var isExtra = now >= due && now < due + step.AwaitLint;
             _run.AwaitedRule = isExtra ? _nevers.FindAwaitedRule() : null;

@@ -15,6 +15,9 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
     /// </summary>
     public string? Wait { get; init; }
 
+    /// <inheritdoc cref="ManualRestart.Request"/>
+    public string? Request { get; init; }
+
     /// <inheritdoc cref="StoryComparison.DescribeSurplus"/>
     public string? Surplus { get; init; }
 
@@ -29,6 +32,7 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
             Framework = run.Subject.Name,
             AwaitsWork = run.CurrentWatch is { AsksJudge: true } && run.Subject.LacksWork,
             Wait = run.IsOver ? null : WaitText.Of(run),
+            Request = run.IsOver ? null : run.ByHand.Request,
             Surplus = StoryComparison.DescribeSurplus(run.Scenario, run.Hits),
             TimeLeft = run.CurrentWatch?.TimeLeft is { } left
                 ? run.Cluster.Simulator.Observers.Cut(left)

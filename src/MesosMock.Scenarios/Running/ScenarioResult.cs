@@ -34,6 +34,9 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     public SeenFramework Framework { get; init; } = SeenFramework.None;
 
+    /// <summary>Null if the scenario has not run.</summary>
+    public StopsInReplay? ByHand { get; init; }
+
     public Timeline Timeline { get; init; } = Timeline.Empty;
 
     public WireLog Wire { get; init; } = WireLog.Empty;
@@ -276,6 +279,9 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
 
     /// <summary>What has happened against a <c>never</c> step; null for nothing.</summary>
     public string? Violation { get; init; }
+
+    /// <inheritdoc cref="Watch.BrokenRule"/>
+    public string? BrokenRule { get; init; }
 
     /// <summary>Why the step did not pass, in a sentence; null if only its details tell.</summary>
     public string? Reason => (Problem ?? Judgement.Weakness)?.Text ?? Because ?? Violation;

@@ -28,6 +28,8 @@ internal sealed class ScenarioRun(
 
     public ProcessControl Process { get; } = new(host);
 
+    public ManualRestart ByHand => field ??= new(this);
+
     public StepResults Results { get; } = new(host, journal, subject);
 
     public UserStops Stops { get; } = new();
@@ -131,8 +133,13 @@ internal sealed class ScenarioRun(
         PollForStop();
         AdvanceClocks(now - _origin.Value - Stops.Total);
         Process.Advance(Now);
-        Subject.Observe(Host.IsStopped, Stops.IsStopped);
+        var obstacle = ByHand.Advance();
+        Subject.Observe(Host.IsStopped || ByHand.IsDown, Stops.IsStopped);
         Steering.Advance();
+        if (obstacle is not null)
+        {
+            End(obstacle);
+        }
     }
 
     /// <summary>Detects whether a watching user has paused the cluster to inspect it.</summary>
@@ -184,6 +191,7 @@ internal sealed class ScenarioRun(
             Missing = FindMostFailed(judgement.Problem ?? judgement.Weakness),
             Watched = watch?.Watched ?? TimeSpan.Zero,
             EntryCount = watch?.EntryCount,
+            BrokenRule = watch?.BrokenRule,
             IsLeftOut = step.IsOptional && HasDoneNothing(step, details),
             Details = [.. details, .. Notes.Texts],
             Evidence = judgement.Verdict == Verdict.Pass ? [] : Results.EvidenceSince(since),
@@ -239,6 +247,7 @@ internal sealed class ScenarioRun(
         {
             AbortReason = abortReason,
             Duration = Now,
+            ByHand = ByHand.Describe(),
             SubscribeTime = SubscribeTime,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
             Wire = WireLog.Read(new JournalCursor(Journal, _firstEntry), Cluster.Simulator, result),
@@ -252,6 +261,11 @@ internal sealed class ScenarioRun(
     {
         var passed = now - Now;
         Now = now;
+        if (ByHand.AwaitsUser)
+        {
+            return;
+        }
+
         if (!TimeLimits.AreOff)
         {
             TimedNow += passed;

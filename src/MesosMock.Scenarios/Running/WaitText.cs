@@ -22,7 +22,10 @@ internal static class WaitText
             return $"{rule} can still come, so it waits at most {SpanText.Countdown(left)}";
         }
 
-        return left > TimeSpan.Zero ? $"the next step comes in {SpanText.Countdown(left)}" : null;
+        var next = run.CurrentStep is { Lines: [var line] } && run.ByHand.Plays(line)
+            ? "get ready to stop your framework"
+            : "the next step comes";
+        return left > TimeSpan.Zero ? $"{next} in {SpanText.Countdown(left)}" : null;
     }
 
     private static string? Of(Watch watch, ScenarioRun run)

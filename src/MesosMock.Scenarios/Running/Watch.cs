@@ -63,6 +63,13 @@ internal sealed class Watch(
     /// <inheritdoc cref="StepResult.Watched"/>
     public TimeSpan Watched { get; private set; }
 
+    /// <summary>The lint rule whose finding has decided the step; null for none.</summary>
+    public string? BrokenRule
+    {
+        get => LastMet is { Kind: JournalKind.Lint } found ? found.Type : field;
+        private set;
+    }
+
     public bool AsksJudge => expression.Steady is not null;
 
     public bool IsOnlySteady => expression.IsOnlySteady;
@@ -77,6 +84,11 @@ internal sealed class Watch(
     /// without such a condition.</summary>
     public int? EntryCount =>
         expression.FindUnmet().FirstOrDefault(unmet => unmet.EntryCount is not null)?.EntryCount;
+
+    private JournalEntry? LastMet => expression.Counters
+        .Where(counter => !counter.FindUnmet().Any())
+        .Select(counter => counter.Last)
+        .MaxBy(entry => entry?.Sequence);
 
     /// <summary>Formats a measured duration, such as <c>12.4 s</c>.</summary>
     public static string Text(TimeSpan span) =>
@@ -102,8 +114,7 @@ internal sealed class Watch(
     /// <param name="text">The expression, with its variables filled in.</param>
     public string DescribeViolation(string text)
     {
-        var met = expression.Counters.Where(counter => !counter.FindUnmet().Any());
-        return met.Select(counter => counter.Last).MaxBy(entry => entry?.Sequence) switch
+        return LastMet switch
         {
             { Kind: JournalKind.Lint } found => $"{found.Detail} (lint {found.State} {found.Type})",
             { } entry =>
@@ -221,6 +232,7 @@ internal sealed class Watch(
             return;
         }
 
+        BrokenRule = decision.LintError?.Rule;
         var reason = decision.LintError is { } error
             ? $"lint error {error.Rule}: {error.Message}"
             : ExplainUnmet(limits, elapsed: run.Now - began);

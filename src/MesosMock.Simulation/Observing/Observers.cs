@@ -28,6 +28,8 @@ internal sealed class Observers
         _judges = new Judges(simulator);
         Silences = new Silences(simulator, _judges);
         Scheduler = new SchedulerWatch(simulator, _judges);
+        ManualStops = new ManualStops(simulator, _judges);
+        DebuggerStops = new DebuggerStops(simulator, _judges);
         Stories = new StoryRecorder(simulator, _judges);
         _related = new RelatedActions(simulator, Stories.Drafts);
         Awaited = _judges.Awaited;
@@ -65,6 +67,10 @@ internal sealed class Observers
     public Silences Silences { get; }
 
     public SchedulerWatch Scheduler { get; }
+
+    public ManualStops ManualStops { get; }
+
+    public DebuggerStops DebuggerStops { get; }
 
     /// <summary>The result of the framework's health probe, which the host sets before each
     /// simulator turn; null without <c>--probe</c>.</summary>
@@ -117,6 +123,10 @@ internal sealed class Observers
         {
             Stories.BeforeShortening();
         }
+        else if (command is Command.StreamClosed closed)
+        {
+            ManualStops.OnClosing(closed.StreamId, _commandEntry);
+        }
         else if (command is Command.Operator { Call: var call })
         {
             Stories.BeforeOperatorCall(call);
@@ -131,6 +141,11 @@ internal sealed class Observers
     {
         Linter?.Turn.End(command, _commandEntry, reply);
         History?.OnCommandApplied(command, _commandEntry, reply);
+        if (command is Command.Subscribe subscribe)
+        {
+            ManualStops.OnSubscribed(subscribe.StreamId, _commandEntry);
+        }
+
         if (command is Command.Scheduler { Call: { Accept: { } accept, FrameworkId: { } id } })
         {
             Jobs.AfterAccept(id, accept.Operations);
@@ -168,6 +183,7 @@ internal sealed class Observers
     public void OnTurnEnded()
     {
         Silences.Update();
+        DebuggerStops.Update();
         Stories.EndTurn();
         Awaited.OnTurnEnded();
         Timeline?.EndTurn();

@@ -46,7 +46,13 @@ internal static class StoryCopies
         IsRepair = codec.Flag(source?.IsRepair),
         IsStep = codec.Flag(source?.IsStep),
         IsAmidFailures = codec.Flag(source?.IsAmidFailures),
+        Stops = codec.List(source?.Stops, CopyStop),
+        CauseAtStop = codec.TextOrNull(source?.CauseAtStop),
     };
+
+    public static DebuggerStop CopyDebuggerStop(ViewCodec codec, DebuggerStop? source) => new(
+        codec.Number(source?.From),
+        codec.Number(source?.Until));
 
     public static StoryId CopyId(ViewCodec codec, StoryId? source) => new(
         codec.Number(source?.Sequence),
@@ -76,6 +82,20 @@ internal static class StoryCopies
     {
         WasAway = codec.Flag(source?.WasAway),
     };
+
+    private static ManualStop CopyStop(ViewCodec codec, ManualStop? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Number(source?.Time),
+        codec.Name(source?.Framework))
+    {
+        Return = codec.PartOrNull(source?.Return, CopyReturn),
+        Unmended = codec.PartOrNull(source?.Unmended, CopyUnmended),
+    };
+
+    private static ManualReturn CopyReturn(ViewCodec codec, ManualReturn? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Number(source?.Time),
+        codec.Flag(source?.HasSameId));
 
     private static StoryWait CopyWait(ViewCodec codec, StoryWait? source) => new(
         codec.NumberOrNull(source?.Change),

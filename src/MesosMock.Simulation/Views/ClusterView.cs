@@ -62,6 +62,7 @@ public sealed partial class ClusterView
         Maintenance = MaintenanceAction.FindWindows(simulator);
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
+        DebuggerStops = simulator.Observers.DebuggerStops.All;
         StartedAt = simulator.Started;
         Scheduler = simulator.Observers.Scheduler.View;
         FrameworkFlags = simulator.Observers.Scheduler.Flags;
@@ -73,6 +74,9 @@ public sealed partial class ClusterView
             simulator.FrameworkTable.Unrecovered, static framework => framework.View);
         Breaks = simulator.Breakpoints.View;
     }
+
+    /// <summary>The times in which the tested framework stood still.</summary>
+    internal IReadOnlyList<DebuggerStop> DebuggerStops { get; }
 
     /// <summary>The breakpoints; null if the mock is too old to have them.</summary>
     internal BreakView? Breaks { get; }

@@ -54,6 +54,7 @@ public sealed partial class ClusterView
         PlayedByHand = codec.PartOrNull(source?.PlayedByHand, SchedulerCopies.CopyPlayed);
         MadeUnready = codec.List(source?.MadeUnready, (part, id) => part.Text(id, "id"));
         Maintenance = codec.List(source?.Maintenance, CopyMaintenance);
+        DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
     }
 
     private static PlannedMaintenance CopyMaintenance(

@@ -182,7 +182,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             Checks.BeginReplay(
                 replay.Title,
                 token => manual is null
-                    ? CreatePlayer(replay, onPrepared: () => { }).PlayAsync(ShowReplay, token)
+                    ? ReplayAsync(replay, onPrepared: () => { }, log, token)
                     : ReplayByHandAsync(replay, manual, log, token),
                 run => log?.Write(run));
         }
@@ -234,8 +234,40 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         }
     }
 
-    private LiveReplay CreatePlayer(PlayedScenario replay, Action onPrepared) =>
-        new(replay, _live, Watched) { OnMiss = ShowMiss, OnPrepared = onPrepared };
+    private Task<PlayOutcome> ReplayAsync(
+        PlayedScenario replay,
+        Action onPrepared,
+        FrameworkLog? log,
+        CancellationToken cancellationToken)
+    {
+        var player = new LiveReplay(replay, _live, Watched)
+        {
+            OnMiss = ShowMiss,
+            OnPrepared = onPrepared,
+            OnWithdrawn = ShowWithdrawalAsync,
+        };
+        string? lastRequest = null;
+        return player.PlayAsync(Show, cancellationToken);
+
+        void Show(ScenarioProgress progress)
+        {
+            if (progress.Request is { } request && request != lastRequest)
+            {
+                log?.AskForStart(request);
+            }
+
+            lastRequest = progress.Request;
+            ShowReplay(progress);
+        }
+
+        async Task ShowWithdrawalAsync(PlayOutcome outcome)
+        {
+            // The replay's first outcome must not overwrite this one.
+            await Checks.Playing;
+            Checks.EndFirst(outcome);
+            log?.Write(Checks.Runs[0]);
+        }
+    }
 
     private async Task<PlayOutcome> ReplayByHandAsync(
         PlayedScenario replay,
@@ -246,7 +278,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         try
         {
             await manual.WaitAsync(ScenarioRunner.DescribeAddress(Setup), Ask, cancellationToken);
-            return await CreatePlayer(replay, Admit).PlayAsync(ShowReplay, cancellationToken);
+            return await ReplayAsync(replay, Admit, log, cancellationToken);
         }
         finally
         {
@@ -287,6 +319,13 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         {
             // A failure may not count, so the panel says why in place of "fails in 0:29".
             wait = $"{surplus}; {progress.Wait}";
+            timeLeft = null;
+        }
+
+        if (progress.Request is { } request)
+        {
+            start = request;
+            wait = request;
             timeLeft = null;
         }
 

@@ -66,6 +66,26 @@ public sealed class ManualReplayTests
         Assert.Matches("replay, pass: .*only the start is tested", mock.Errors);
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_replay_asks_for_the_stop_of_its_story()
+    {
+        using var config = new TemporaryFile(Stated);
+        await using var mock = await MockProcess.StartAsync("--like-mesos", "-c", config.Path);
+        using (new Demo(mock))
+        {
+            await mock.Control.WaitAsync("count(task(state=RUNNING)) == 8");
+        }
+
+        await mock.Control.WaitAsync("count(framework(state=connected)) == 0");
+        await mock.Control.DoAsync("tasks force task(web-1) FAILED", "scheduler replay");
+        using (new Demo(mock))
+        {
+            await UntilLoggedAsync(mock, "replay: stop your framework now");
+        }
+
+        await UntilLoggedAsync(mock, "replay: start your framework again now");
+    }
+
     private static Task UntilLoggedAsync(MockProcess mock, string pattern) =>
         Patience.UntilAsync(() => Task.FromResult(
             Regex.IsMatch(mock.Errors, pattern) ? null : $"no {pattern} in {mock.Errors}"));

@@ -124,7 +124,7 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
-    public async Task A_failure_during_a_stop_by_hand_offers_its_export_and_no_replay()
+    public async Task A_failure_during_a_stop_by_hand_offers_its_replay()
     {
         var console = new PlayedConsole(bug: Bug.ExpungesUnknownTasks);
         console.Run.Runner.Stop(isPause: false);
@@ -136,7 +136,7 @@ public sealed class ByHandConsoleTests : IDisposable
 
         Assert.Contains("fail: ", screen);
         Assert.Contains("E export as a test", console.Press("W").Screen);
-        Assert.DoesNotContain("to replay", screen);
+        Assert.Contains("to replay", screen);
     }
 
     [Fact]

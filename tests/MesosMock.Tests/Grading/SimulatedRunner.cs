@@ -83,7 +83,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public bool IsStarted => _framework is not null && !_traits.IsByHand;
 
-    public bool IsStopped => _isKilled || _isPaused;
+    public bool IsStopped => (_isKilled || _isPaused) && !_traits.IsByHand;
 
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
 

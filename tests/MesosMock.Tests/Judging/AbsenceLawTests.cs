@@ -106,7 +106,7 @@ public sealed class AbsenceLawTests
     }
 
     [Fact]
-    public async Task Two_failures_share_a_stop_which_a_replay_without_a_command_cannot_repeat()
+    public async Task Two_failures_share_a_stop()
     {
         var run = new HandRun(new(Bug.NeverReconciles), Unlinted);
         run.Runner.Stop(isPause: false);
@@ -123,7 +123,7 @@ public sealed class AbsenceLawTests
         Assert.Contains("down = \"203", stop);
         Assert.DoesNotContain(Warning, export);
         Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(export, Bug.NeverReconciles)).Verdict);
-        Assert.Contains("cannot stop", refusal);
+        Assert.Null(refusal);
     }
 
     [Theory]

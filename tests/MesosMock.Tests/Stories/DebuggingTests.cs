@@ -1,4 +1,5 @@
 using MesosMock.Simulation.Lint;
+using MesosMock.Tests.Grading;
 using MesosMock.Tests.Lint;
 
 namespace MesosMock.Tests.Stories;
@@ -80,6 +81,64 @@ public sealed class DebuggingTests
 
         Assert.Contains("FAILED", text);
         Assert.DoesNotMatch("break |time stop|left out", text);
+    }
+
+    [Theory]
+    [InlineData(Fail, 75, 10)]
+    [InlineData(Fail, 2, 12)]
+    [InlineData("agents partition agent({agent}) --detect 1s --return-after 50s", 75, 60)]
+    public void An_export_leaves_out_the_time_in_a_debugger_unless_the_failure_needs_it(
+        string failure, double seconds, double after)
+    {
+        var run = new HandRun();
+        run.Act(failure, 0);
+        run.Runner.StopInDebugger(seconds);
+        run.Wait(10);
+        run.Act(Fail, 10);
+
+        var steps = ScenarioReader.Read("a.toml", run.Export(), ScenarioOverrides.None).Scenario!;
+
+        var pause = steps.Steps.Last(step => step.Verb == Verb.Do).After ?? TimeSpan.Zero;
+        Assert.Equal(after, pause.TotalSeconds, tolerance: 1);
+    }
+
+    [Theory]
+    [InlineData("agents remove agent({agent})", "2m", 0)]
+    [InlineData("agents remove agent({agent})", "never", 1)]
+    [InlineData(Fail, "2m", 1)]
+    public void A_silence_may_be_a_backoff_unless_an_answer_is_owed_or_the_limits_are_off(
+        string failure, string timeout, int stops)
+    {
+        var run = new HandRun(new FrameworkTraits { Suppresses = true });
+        run.Act($"expect set timeout={timeout}", 0);
+        run.Act(failure, 0);
+
+        run.Runner.StopInDebugger(20);
+        run.Wait(10);
+
+        Assert.Equal(stops, run.Cluster.View.DebuggerStops.Count);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, true)]
+    [InlineData(Bug.IgnoresFailed, false)]
+    public async Task A_replay_is_no_longer_red_once_its_only_reason_is_withdrawn(
+        Bug bug, bool isInDebugger)
+    {
+        var run = new HandRun();
+        run.Act(Fail, 20);
+        var replay = new ManualReplay(run.Export(), new(bug))
+        {
+            Acts = (runner, _) => runner.IsInDebugger = isInDebugger,
+        };
+        Assert.Equal(Verdict.Fail, (await replay.PlayAsync()).Verdict);
+        var cluster = replay.Runner.Cluster;
+        Assert.Null(LiveReplay.FindWithdrawal(replay.Result, cluster.View.Lint));
+
+        cluster.Apply(new Command.Act("expect set timeout=never"));
+
+        var outcome = LiveReplay.FindWithdrawal(replay.Result, cluster.View.Lint);
+        Assert.Equal(isInDebugger ? Verdict.Unclear : null, outcome?.Verdict);
     }
 
     [Fact]

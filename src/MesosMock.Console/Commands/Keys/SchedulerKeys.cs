@@ -101,8 +101,7 @@ internal static class SchedulerKeys
     public static string ChooseOutputKey(ConsoleContext context) =>
         context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf('0') : Output;
 
-    /// <summary>No scenario repeats the edit or the drop of one message, and the mock cannot stop a
-    /// framework that it does not run.</summary>
+    /// <summary>No scenario repeats the edit or the drop of one message.</summary>
     private static bool CanReplay(ConsoleContext context)
     {
         if (context.View is not { } view)
@@ -112,8 +111,7 @@ internal static class SchedulerKeys
 
         var chosen = StoryChoice.FindToReplay(view)?.Sequence;
         var played = view.Stories.Where(story => chosen is null || story.Sequence == chosen);
-        return !played.Any(story => story.NeedsMessageChange
-            || (view.Scheduler is null && story.Moment is { WasAway: true }));
+        return !played.Any(story => story.NeedsMessageChange);
     }
 
     private static Action<string>? FindDebugger(ConsoleContext context) =>

@@ -173,6 +173,14 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public bool IsAmidFailures { get; init; }
 
+    /// <summary>The stops by hand that are steps of the story, and the last one before it; the
+    /// oldest first.</summary>
+    public IReadOnlyList<ManualStop> Stops { get; init; } = [];
+
+    /// <summary>What was wrong when the user stopped the framework; null unless the story ends with
+    /// that.</summary>
+    public string? CauseAtStop { get; init; }
+
     /// <summary>The verdict that people see. A doubt that may still end leaves a story open.
     /// </summary>
     public Verdict ShownVerdict => VerdictSoFar ?? Verdict switch

@@ -103,6 +103,7 @@ internal sealed record StoryChoice(long Sequence, string Title)
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed
             || story.Verdict == Verdict.Weak;
         var hasLastingProblem = story.Unmended?.Length >= LastingProblem.LengthMin
+            || story.Stops.Any(stop => stop.Unmended?.Length >= LastingProblem.LengthMin)
             || FindStartOfLastingProblem(story) is not null;
         return !isOfOlderMock && (endsBadly || hasLastingProblem);
     }

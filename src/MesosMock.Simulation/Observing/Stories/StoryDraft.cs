@@ -49,6 +49,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StoryHits Hits { get; } = new(simulator);
 
+    public StoryStops Stops { get; } = new(head, simulator);
+
     public IEnumerable<long> Related => _related;
 
     /// <summary>Whether an action has asked for the failure. Only those matter to waits and tests.
@@ -306,6 +308,12 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _view = null;
     }
 
+    public void OnReturn(ManualStop stop)
+    {
+        Stops.OnReturn(stop, this);
+        _view = null;
+    }
+
     public void ExplainCounts(JobJudge jobs)
     {
         End.Retries.Follow(jobs, End.Weakness);
@@ -355,7 +363,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         var recoveryBefore = End.FirmRecovery;
-        End.OnJudgement(judgement, changedAt, running);
+        End.OnJudgement(Stops.KeepCause(judgement), changedAt, running);
         Hits.Choose(End.Problem ?? End.Weakness, _work?.Services ?? 0);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
         if (recoveryBefore is { } time && End is { FirmRecovery: null, Weakness: null }
@@ -395,10 +403,11 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         };
         var decision = StoryVerdict.Decide(facts, mistakes, isCallOwed: owed is not null);
 
-        var ofRecovery = End.Describe(decision.Recovery, facts);
+        var ofRecovery =
+            Stops.Cause is { } kept ? new(kept) : End.Describe(decision.Recovery, facts);
         var line = AddMistake(ofRecovery, decision.Recovery) ?? AddOwed(ofRecovery, decision, owed);
         var soFar = SoFarLine.Find(decision, facts, End, ongoing);
-        line = End.Show(line, soFar, facts);
+        line = End.Show(line, Stops.Cause is null ? soFar : null, facts);
         var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
         var isBad = soFar is null or { IsBlamed: true }
             && decision.Recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
@@ -411,7 +420,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         var lastTime = steps is [.., var last] ? last.After : TimeSpan.Zero;
-        var story = head with
+        var story = Stops.AddTo(head) with
         {
             Steps = [.. steps, .. NotesOf(decision.Recovery, isBad, lastTime)],
             Outcome = decision.Outcome,

@@ -91,7 +91,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public bool LacksOnlyOtherWork =>
         Problem is { Damage: Damage.Lost } && Failures.BackAt is not null && !cause.MayRepeat;
 
-    public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : FindUnmended(start);
+    public LastingProblem? PresentProblem => FindUnmended(start);
+
+    public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : PresentProblem;
 
     /// <summary>The <c>undo</c> or <c>heal</c> that has ended the injected failure; null for
     /// none.</summary>

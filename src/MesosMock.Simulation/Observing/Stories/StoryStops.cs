@@ -1,0 +1,114 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>What the stops by hand mean for one story. A stop is a step that a test repeats, unless
+/// it has only ended the debugging. It never takes the place of what had gone wrong before.
+/// </summary>
+internal sealed class StoryStops
+{
+    // A test repeats the newest stops of a story that has more.
+    private const int StepsMax = 8;
+
+    private readonly Simulator _simulator;
+    private readonly List<ManualStop> _steps = [];
+    private StoryAtStop? _atStop;
+
+    public StoryStops(ActionStory head, Simulator simulator)
+    {
+        _simulator = simulator;
+
+        var stops = simulator.Observers.ManualStops;
+        var isDown = head.Moment is not null && !simulator.Observers.Scheduler.HasSubscriber;
+        var isOfUser = head.Moment is { WasAway: true } || !stops.IsExplained;
+        if (isOfUser && stops.Last is { } earlier && (isDown || earlier.Return is not null))
+        {
+            _steps.Add(earlier);
+        }
+    }
+
+    /// <inheritdoc cref="ActionStory.Stops"/>
+    public IReadOnlyList<ManualStop> Steps => _steps;
+
+    /// <inheritdoc cref="ActionStory.CauseAtStop"/>
+    public string? Cause { get; private set; }
+
+    public static bool IsAbsence(Problem? problem) =>
+        problem?.Kind is ProblemKind.NotSubscribed or ProblemKind.Removed or ProblemKind.NewId;
+
+    public ActionStory AddTo(ActionStory story) =>
+        story with { Stops = [.. _steps], CauseAtStop = Cause };
+
+    public void OnStop(ManualStop stop, StoryDraft story)
+    {
+        var end = story.End;
+        var problem = end.PresentProblem;
+        var lasted = problem?.Length / _simulator.Clock.Speed;
+        var isCause = lasted >= StoryVerdict.UsualDelay && end.Problem is { EndsByItself: false };
+        if (isCause)
+        {
+            var from = story.Head.Time + problem!.From - stop.Time; // it has lasted
+            stop = stop with { Unmended = problem with { From = from } };
+        }
+
+        var isLate = lasted >= _simulator.Observers.TimeLimits.OfStories.Prompt;
+        _atStop = new(stop, isCause ? end.Problem : null, end.Weakness, story.HasFailed)
+        {
+            CouldPass = !isLate && end.Weakness is null,
+        };
+    }
+
+    public void OnReturn(ManualStop stop, StoryDraft story)
+    {
+        if (_steps is [.., var last] && last.Sequence == stop.Sequence)
+        {
+            _steps[^1] = stop;
+            return;
+        }
+
+        if (_atStop is not { HadFailed: false } before || before.Stop.Sequence != stop.Sequence)
+        {
+            return;
+        }
+
+        var startsOver = !before.CouldPass && stop.Return is { HasSameId: false };
+        var isOpen = story.IsFollowed || story.Cause.IsRestAwaited() || story.KeepsFailing;
+        var decidesVerdict = story.End.Judgement.Verdict == Verdict.Fail ? Cause is null : isOpen;
+        if (decidesVerdict && !startsOver)
+        {
+            _steps.Add(before.Stop with { Return = stop.Return });
+            _steps.RemoveRange(0, Math.Max(0, _steps.Count - StepsMax));
+        }
+    }
+
+    /// <summary>Puts what was wrong before a stop in place of the framework's absence.</summary>
+    public Judgement KeepCause(Judgement judgement)
+    {
+        Cause = null;
+        if (!IsAbsence(judgement.Problem))
+        {
+            // A later absence has another reason.
+            if (_simulator.Observers.ManualStops.Last is { Return: not null })
+            {
+                _atStop = null;
+            }
+
+            return judgement;
+        }
+
+        if (_atStop is { Problem: { } problem } before)
+        {
+            Cause = $"{JudgementText.Still(problem)}; then {before.Stop.Framework} disconnected";
+            return judgement with { Problem = problem };
+        }
+
+        return _atStop is { Weakness: { } weakness }
+            ? Verdicts.Weaken(Verdicts.Open, weakness)
+            : judgement;
+    }
+
+    /// <summary>Where the story stood at the newest stop.</summary>
+    private sealed record StoryAtStop(
+        ManualStop Stop, Problem? Problem, Problem? Weakness, bool HadFailed)
+    {
+        public bool CouldPass { get; init; }
+    }
+}
