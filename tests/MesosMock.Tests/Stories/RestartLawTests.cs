@@ -183,6 +183,7 @@ public sealed class RestartLawTests
         var run = new HandRun(new(), Options);
         run.Act("tasks force task({task}) FINISHED", 1);
         Stop(run, down: 2, then: 30);
+        run.Act(FailFirst, 30);
         var crashesOnce = new FrameworkTraits(Bug.CrashesAtFinish)
         {
             Create = (master, traits, store) =>
