@@ -428,8 +428,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return true;
         }
 
-        var design = simulator.Options.Design;
-        var timeForPass = Limits.Of(design).Prompt - design.CalmTime;
+        var timeForPass = Limits.TimeForPass(simulator.Options.Design);
         var isQueued = jobs.IsQueued && problem == jobs.Problem;
         return problem.AtWorst is null
             && !isQueued

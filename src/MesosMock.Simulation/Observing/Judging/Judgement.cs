@@ -146,8 +146,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public string? DecidingKey => Guess switch
     {
         _ when Kind == ProblemKind.ReplacementUncertain => FrameworkDesign.HealthyKey,
-        _ when Kind == ProblemKind.CopyLasted => FrameworkDesign.TimeoutKey,
-        _ when Kind == ProblemKind.JobRetriedLate => FrameworkDesign.TimeoutKey,
+        _ when Kind is ProblemKind.CopyLasted or ProblemKind.JobRetriedLate =>
+            FrameworkDesign.TimeoutKey,
         Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,
         Guess.RunsJobsOnce => FrameworkDesign.RepeatsJobsKey,
         Guess.KeepsHealthyTasks => FrameworkDesign.ReplacesHealthyTasksKey,

@@ -12,6 +12,32 @@ internal sealed record LastLine(string Text)
     /// <inheritdoc cref="ActionStory.Missed"/>
     public StoryWait? Missed { get; init; }
 
+    /// <summary>The end of a line that counts the tasks.</summary>
+    /// <returns>Null without a framework.</returns>
+    public static string? DescribeRunning(Judges judges)
+    {
+        var all = judges.All.ToList();
+        if (all.Count == 0)
+        {
+            return null;
+        }
+
+        if (all[0].HasAllowedExit)
+        {
+            return $"; {JudgementText.AllowedExit}";
+        }
+
+        if (all[0].HasStatedHealth)
+        {
+            var remark = all[0].Unhealthy is { } unhealthy ? $"; {unhealthy.Text}" : "";
+            return $", healthy as stated{remark}";
+        }
+
+        var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
+        var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
+        return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
+    }
+
     /// <summary>Only the summary counts down, since reports and exports keep the text.</summary>
     public LastLine Await(string wait, StoryWait? end = null) =>
         this with { Summary = $"{Summary}; {wait}", Awaits = end };

@@ -110,31 +110,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private TimeSpan Prompt => Limits.Of(simulator.Options.Design).Prompt;
 
-    /// <returns>Null without a framework.</returns>
-    public static string? DescribeRunning(Judges judges)
-    {
-        var all = judges.All.ToList();
-        if (all.Count == 0)
-        {
-            return null;
-        }
-
-        if (all[0].HasAllowedExit)
-        {
-            return $"; {JudgementText.AllowedExit}";
-        }
-
-        if (all[0].HasStatedHealth)
-        {
-            var remark = all[0].Unhealthy is { } unhealthy ? $"; {unhealthy.Text}" : "";
-            return $", healthy as stated{remark}";
-        }
-
-        var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
-        var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
-        return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
-    }
-
     /// <summary>Notes how far the story had got, since its export repeats both actions.</summary>
     public void OnNextAction()
     {
@@ -419,8 +394,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return new(showsCount ? $"{text}; {Failures.Text}" : text) { Summary = text };
         }
 
-        var design = simulator.Options.Design;
-        var limit = SpanText.Tenths(Limits.Of(design).Prompt - design.CalmTime);
+        var limit = SpanText.Tenths(Limits.TimeForPass(simulator.Options.Design));
         return new($"{line.Text}; a recovery that takes over {limit} is weak")
         {
             Summary = JudgementText.Slow,

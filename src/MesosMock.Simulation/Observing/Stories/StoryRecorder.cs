@@ -563,7 +563,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
         Ends.Update();
         _stories.FindFailing();
-        var running = StoryEnd.DescribeRunning(judges);
+        var running = LastLine.DescribeRunning(judges);
         var work = judges.DescribeWork();
         if (judges.TestedJudge is { } judge)
         {
