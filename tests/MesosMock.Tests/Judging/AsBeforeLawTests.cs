@@ -10,6 +10,7 @@ public sealed class AsBeforeLawTests
 {
     private const string Two = "launch web-1.1 web-2.2; wait 20";
     private const string Grow = "fail web-1.1; launch web-1.3 web-3.4";
+    private const string Deploy = "fail web-1.1; launch web-1.3 db-1.4; wait 90";
     private const string Nameless = "launch web.1 web.2 web.3; wait 20";
     private const string Equal = "launch web@a web@b web@c; wait 20";
 
@@ -57,6 +58,21 @@ public sealed class AsBeforeLawTests
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, Bug.None)).Verdict);
     }
 
+    [Theory]
+    [InlineData("chat", Verdict.Pass)]
+    [InlineData("mail-2", Verdict.Weak)]
+    internal async Task An_app_that_is_new_in_a_scenario_must_not_grow_at_its_own_failure(
+        string second, Verdict expected)
+    {
+        var traits = new FrameworkTraits { AddsAtFailure = n => n == 1 ? "mail-1" : second };
+        var row = new Row(Bug.None, Fail, "") { Design = traits };
+        var steps = $"{row.Step} }}, {{ after = '20s', do = 'tasks force task(mail-1) FAILED'";
+
+        var judgement = await PlayAsync(row, row.Scenario.Replace(row.Step, steps));
+
+        Assert.Equal(expected, judgement.Verdict);
+    }
+
     [Fact]
     public void Each_test_on_one_mock_is_judged_by_the_tasks_at_its_own_failure()
     {
@@ -77,6 +93,7 @@ public sealed class AsBeforeLawTests
     [InlineData($"launch web-1.1 web-2.2; {Grow}", "Pass")]
     [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; wait 2; launch db-2.5", "Pass")]
     [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; launch web-3.5", "Weak AppGrown")]
+    [InlineData($"{Two}; {Deploy}; fail db-1.4; launch db-1.5 db-2.6", "Weak AppGrown")]
     [InlineData($"{Equal}; fail a; launch web@d web@e", "Weak AppGrown")]
     [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Pass")]
     [InlineData($"{Nameless}; disconnect; launch web.4", "Fail HealthyTaskCopied")]
@@ -119,6 +136,8 @@ public sealed class AsBeforeLawTests
     [InlineData("disconnect; kill d", "Pass")]
     [InlineData("disconnect", "Fail WorkTwice")]
     [InlineData("kill b; wait 40; disconnect", "Pass")]
+    [InlineData("kill b; wait 40; fail c; launch web@e db@f=sql", "Pass")]
+    [InlineData("disconnect; launch db@f=sql", "Fail WorkTwice")]
     [InlineData("kill b; wait 20; launch web@e; wait 20; disconnect", "Pass")]
     public void A_returned_task_and_its_replacement_count_once_although_all_share_a_name(
         string script, string expected)

@@ -5,10 +5,18 @@ namespace MesosMock.Simulation.Judging;
 /// deployment.</summary>
 internal sealed class AppCounts
 {
-    // A new app may launch its tasks one by one, so it has no number until the next baseline.
+    // A new app may launch its tasks one by one, so it has no number until one is replaced.
     private readonly HashSet<string> _newApps = [];
 
     public bool HasNewApp => _newApps.Count > 0;
+
+    /// <summary>How many tasks run for new apps, and in the place of no other task.</summary>
+    public static int CountDeployed(List<ClusterTask> before, List<ClusterTask> present)
+    {
+        var apps = before.Select(WorkLikeness.AppOf).ToHashSet();
+        return present.Count(task => task is { RanAt: not null, Replaces: null, OverAt: null }
+            && !apps.Contains(WorkLikeness.AppOf(task)));
+    }
 
     /// <param name="before">The services of the baseline.</param>
     /// <param name="present">The live services.</param>
@@ -18,10 +26,12 @@ internal sealed class AppCounts
         var earlier = before.ToLookup(WorkLikeness.AppOf);
         var apps = present.GroupBy(WorkLikeness.AppOf).ToList();
         _newApps.UnionWith(apps.Select(app => app.Key).Where(app => !earlier.Contains(app)));
-        foreach (var app in apps.Where(app => !_newApps.Contains(app.Key)))
+        foreach (var app in apps.Where(app => earlier.Contains(app.Key)))
         {
+            var mayBeStarting = _newApps.Contains(app.Key)
+                && !app.Any(task => task.Replaces is { IsCertain: true });
             var countBefore = earlier[app.Key].Count();
-            if (app.Count() > countBefore)
+            if (app.Count() > countBefore && !mayBeStarting)
             {
                 return new(ProblemKind.AppGrown, app.First().Framework.Info.Name)
                 {

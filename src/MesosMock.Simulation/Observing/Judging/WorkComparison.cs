@@ -313,11 +313,12 @@ internal sealed class WorkComparison
         var returned = TaskSuccession.FindReturnedCopy(tasks.Services);
         var hasSurplus = tasks.Running > Replicas;
         var mayGrow = returned is [] && (MayGrow || followsAgents);
-        HasKeptCopy = hasSurplus && returned is not [];
+        HasKeptCopy = hasSurplus && returned is not []
+            && tasks.Running - AppCounts.CountDeployed(Services, tasks.Services) > Replicas;
         var hasMore = hasSurplus && !mayGrow;
         var hasTooMany = hasMore && (IsStated || ForbidsMore || HasKeptCopy);
         Growth = hasMore && !hasTooMany ? _apps.FindGrowth(Services, tasks.Services) : null;
-        Copies = NameCopies(returned, hasSurplus);
+        Copies = NameCopies(returned, hasSurplus: HasKeptCopy);
         PossibleCopies = Copies;
         if (returned is [] && census is not null && !(mayGrow && hasNameless))
         {
