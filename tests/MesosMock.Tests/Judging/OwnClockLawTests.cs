@@ -11,6 +11,7 @@ public sealed class OwnClockLawTests
     private const string Return = "agents partition task:a --detect 1s; wait 2; launch web@d; heal";
     private const string Stated = "expect set healthy='count(task(*)) > 0'";
     private const string Unkilled = "Weak CopyNotKilled";
+    private const string Flap = "agents partition task:a --detect 1s --return-after 3s; wait 4";
     private const string Named = $"launch web@a api@b; wait 20; {Return}";
     private const string Equal = $"launch web@a web@b web@c; wait 20; {Return}";
 
@@ -91,6 +92,7 @@ public sealed class OwnClockLawTests
     [InlineData($"{Named}; wait 8; kill a", "Pass")]
     [InlineData($"{Named}; wait 8; fail a", Unkilled)]
     [InlineData($"{Named}; wait 8; fail d", Unkilled)]
+    [InlineData($"{Named}; wait 4; {Flap}; kill a", "Pass")]
     [InlineData($"{Equal}; wait 8; fail a", Unkilled)]
     [InlineData($"{Equal}; wait 8; kill b; wait 1; fail a; launch web@e", "Pass")]
     [InlineData($"{Named}; wait 8; fail b a; wait 1; agents add; launch api@e", Unkilled)]

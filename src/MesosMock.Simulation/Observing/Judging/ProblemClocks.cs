@@ -16,6 +16,7 @@ internal sealed class ProblemClocks
     private List<Copies> _running = [];
     private bool _couldKill;
     private Problem? _longest;
+    private (ClusterTask Returned, Problem Problem)? _unkilled;
 
     /// <summary>When the oldest of the present problems began; null without one.</summary>
     public TimeSpan? OldestSince => _missingSince.Values
@@ -24,7 +25,9 @@ internal sealed class ProblemClocks
 
     /// <summary>A returned task that its framework has left running, until a failure ended that
     /// task or its replacement; null for none.</summary>
-    public Problem? UnkilledCopy { get; private set; }
+    /// <remarks>A task that was only unreachable again may still get its KILL.</remarks>
+    public Problem? UnkilledCopy =>
+        _unkilled is ({ IsKillAsked: false }, var problem) ? problem : null;
 
     /// <summary>Whether a failure has ended a copy before the framework could.</summary>
     public bool HasUntestedCopy { get; private set; }
@@ -36,7 +39,7 @@ internal sealed class ProblemClocks
     public void ForgetEnded()
     {
         _longest = null;
-        UnkilledCopy = null;
+        _unkilled = null;
         HasUntestedCopy = false;
     }
 
@@ -98,7 +101,10 @@ internal sealed class ProblemClocks
             return;
         }
 
-        UnkilledCopy ??= ended with { Kind = ProblemKind.CopyNotKilled };
+        if (UnkilledCopy is null)
+        {
+            _unkilled = (oldest, ended with { Kind = ProblemKind.CopyNotKilled });
+        }
     }
 
     /// <summary>Tasks that do the same work, the oldest first.</summary>
