@@ -88,6 +88,7 @@ public sealed class QueuedJobTests
         run.Act("ratio set ratio_task_failed=0", 150);
 
         Assert.Equal(fails, run.Stories.Any(story => story.Verdict == Verdict.Fail));
+        Assert.True(fails || run.Stories[0].Judgement?.Weakness is null, run.Stories[0].End);
     }
 
     [Fact]

@@ -21,7 +21,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private JobLaunch? _waitedFor;
     private TimeSpan _waited;
 
-    // How long one job or another has been lost since the framework was last steady.
+    // How long the oldest job has been lost while nothing hindered the framework.
     private TimeSpan _lostFor;
     private List<Job> _doubtful = [];
 
@@ -400,6 +400,12 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
 
         var oldest = _waitedFor ?? owed.FirstOrDefault()?.Failed;
+        if (!isStillLost && _waitedFor?.LostAt is { } lostAt)
+        {
+            // The wait of a job that has run again does not count against the next one.
+            _lostFor = Durations.Min(_lostFor, (simulator.Now - lostAt) / simulator.Clock.Speed);
+        }
+
         IsQueued = oldest is not null && _lostFor < Timeout && Account.Waits.IsQueued(oldest);
         if (_waitedFor is { Job: var job } && (rules.HasLeft || PatienceLeft <= TimeSpan.Zero))
         {
