@@ -120,6 +120,22 @@ public sealed class DebuggingTests
     }
 
     [Theory]
+    [InlineData("never", 1)]
+    [InlineData("2m", 0)]
+    public void A_stop_in_the_reconnect_path_counts_while_the_limits_are_off(
+        string timeout, int stops)
+    {
+        var run = new HandRun();
+        run.Act($"expect set timeout={timeout}", 0);
+        run.Act("frameworks disconnect all", 0);
+
+        run.Runner.StopInDebugger(20);
+        run.Wait(10);
+
+        Assert.Equal(stops, run.Cluster.View.DebuggerStops.Count);
+    }
+
+    [Theory]
     [InlineData(Bug.None, true)]
     [InlineData(Bug.IgnoresFailed, false)]
     public async Task A_replay_is_no_longer_red_once_its_only_reason_is_withdrawn(

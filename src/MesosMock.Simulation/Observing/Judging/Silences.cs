@@ -9,7 +9,8 @@ namespace MesosMock.Simulation.Judging;
 internal readonly record struct Silence(TimeSpan Since, Instant Began);
 
 /// <summary>Follows the silences of the subscribed frameworks, across stories and their judges. A
-/// debugger and a hang look the same, so no verdict depends on this.</summary>
+/// debugger and a hang look the same, so a silence fails no framework. It tells which timed
+/// findings to withdraw, and which time an export leaves out.</summary>
 internal sealed class Silences(Simulator simulator, Judges judges)
 {
     private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(250);
@@ -29,6 +30,10 @@ internal sealed class Silences(Simulator simulator, Judges judges)
             ? caller.Silence
             : null;
     }
+
+    /// <inheritdoc cref="Caller.IsAsked"/>
+    public bool IsAsked(Framework framework) =>
+        _callers.GetValueOrDefault(framework.Id) is { IsAsked: true };
 
     public void Update()
     {

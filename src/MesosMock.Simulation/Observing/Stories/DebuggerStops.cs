@@ -23,6 +23,7 @@ internal sealed class DebuggerStops(Simulator simulator, Judges judges)
 
     private TimeSpan _nextPollAt;
     private Silence? _present;
+    private Silence? _absence;
 
     /// <summary>The oldest first. A list is never changed, so snapshots share it.</summary>
     public IReadOnlyList<DebuggerStop> All { get; private set; } = [];
@@ -37,7 +38,13 @@ internal sealed class DebuggerStops(Simulator simulator, Judges judges)
         }
 
         _nextPollAt = now + PollPause;
-        var silence = observers.Silences.Find(framework);
+
+        // A breakpoint in the reconnect path leaves no stream that could be silent.
+        var staysAway =
+            judges.TestedJudge is { Problem.Kind: ProblemKind.NotSubscribed, Doubt: null }
+            && observers.ManualStops.Last is not { Return: null };
+        _absence = staysAway ? _absence ?? new(now, simulator.Now) : null;
+        var silence = observers.Silences.Find(framework) ?? _absence;
         if (_present is { } over && over != silence)
         {
             All = [.. All.TakeLast(KeptMax - 1), new(over.Began, silence?.Began ?? simulator.Now)];
@@ -52,7 +59,6 @@ internal sealed class DebuggerStops(Simulator simulator, Judges judges)
 
     /// <summary>A framework that owes no answer may be waiting by its design, as for a backoff.
     /// </summary>
-    private bool StandsStill(Framework framework) => simulator.Observers.TimeLimits.AreOff
-        || Responsiveness.HasUnansweredOffers(framework)
-        || Responsiveness.HasUnansweredUpdates(framework, simulator);
+    private bool StandsStill(Framework framework) =>
+        simulator.Observers.TimeLimits.AreOff || simulator.Observers.Silences.IsAsked(framework);
 }
