@@ -276,7 +276,8 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         {
             var isRestart = line != Step.Pause;
             run.Cluster.Simulator.Observers.Linter?.OnProcessStopped(run.Subject.Name, isRestart);
-            if (step.IsOptional && run.Subject.ExitCode is not null)
+            var hasCrashedByHand = run.ByHand.Plays(line) && run.ByHand.HasCrashed;
+            if (step.IsOptional && (run.Subject.ExitCode is not null || hasCrashedByHand))
             {
                 return Task.FromResult(LineOutcome.Refused("the process has exited"));
             }

@@ -53,6 +53,10 @@ internal sealed class ManualRestart(ScenarioRun run)
         _ => null,
     };
 
+    /// <summary>Whether the framework has closed its stream at a failure, and is not back.
+    /// </summary>
+    public bool HasCrashed => Stops is { Last.Return: null, IsExplained: true };
+
     private ManualStops Stops => run.Cluster.Simulator.Observers.ManualStops;
 
     private (bool IsBlamed, bool IsFailureUnderWay) Moment =>
