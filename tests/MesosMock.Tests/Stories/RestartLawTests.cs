@@ -109,6 +109,7 @@ public sealed class RestartLawTests
         var after = run.Wait(200);
 
         Assert.True(after.Verdict == Verdict.Weak, after.End);
+        Assert.EndsWith("; then flawed disconnected", after.Summary);
         Assert.Equal(before.Judgement?.Weakness?.Text, after.Judgement?.Weakness?.Text);
     }
 
@@ -195,6 +196,8 @@ public sealed class RestartLawTests
         Assert.True(revived.Verdict == Verdict.Pass, LiveReplay.Conclude(revived).Sentence);
         Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(run.Export(), crashesOnce)).Verdict);
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(run.Export(), Bug.None)).Verdict);
+        var byHand = await new ManualReplay(run.Export(), crashesOnce).PlayAsync();
+        Assert.True(byHand.Verdict == Verdict.Fail, byHand.Sentence);
     }
 
     [Theory]

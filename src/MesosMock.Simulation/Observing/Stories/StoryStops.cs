@@ -100,9 +100,13 @@ internal sealed class StoryStops
             return judgement with { Problem = problem };
         }
 
-        return _atStop is { Weakness: { } weakness }
-            ? Verdicts.Weaken(Verdicts.Open, weakness)
-            : judgement;
+        if (_atStop is not { Weakness: { } weakness })
+        {
+            return judgement;
+        }
+
+        Cause = $"{weakness.Text}; then {_atStop.Stop.Framework} disconnected";
+        return Verdicts.Weaken(Verdicts.Open, weakness);
     }
 
     /// <summary>Where the story stood at the newest stop.</summary>
