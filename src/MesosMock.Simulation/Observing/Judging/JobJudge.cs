@@ -52,7 +52,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     /// <summary>The time until a lost job that need not be retried makes the verdict weak.
     /// </summary>
-    public TimeSpan PatienceLeft => IsQueued ? Timeout - _lostFor : PatienceOf(_design) - _waited;
+    public TimeSpan PatienceLeft =>
+        IsQueued ? Timeout - _lostFor : Limits.TimeForPass(_design) - _waited;
 
     /// <summary>Whether the oldest lost job waits behind other jobs, within the time limit.
     /// </summary>
@@ -114,10 +115,6 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     private IEnumerable<Job> LostSince =>
         Account.Lost.Where(job => job.Failed?.LostAt >= _since);
-
-    /// <summary>How long a lost job that need not be retried is waited for.</summary>
-    public static TimeSpan PatienceOf(FrameworkDesign design) =>
-        (design.Timeout ?? Steadiness.RecoveryTimeout) / 4;
 
     /// <summary>Begins a test that is not to blame for anything so far.</summary>
     /// <param name="isOfWholeWork">Whether it compares a batch framework with its usual run.

@@ -31,7 +31,7 @@ internal sealed class QueueTime
             return false;
         }
 
-        var restarts = _wasQueued && _otherTime < JobJudge.PatienceOf(judge.Design);
+        var restarts = _wasQueued && _otherTime < Limits.TimeForPass(judge.Design);
         _wasQueued = false;
         if (judge.Problem is null)
         {

@@ -23,7 +23,7 @@ internal sealed class RetryWaits(Simulator simulator)
     public IEnumerable<JobLaunch> LongWaits => _longWaits;
 
     private TimeSpan Patience =>
-        JobJudge.PatienceOf(simulator.Options.Design) * simulator.Clock.Speed;
+        Limits.TimeForPass(simulator.Options.Design) * simulator.Clock.Speed;
 
     private bool MayWait =>
         simulator.Options.Design.RetriesJobs is not false
