@@ -33,7 +33,8 @@ internal static class RepeatedStops
 
     /// <summary>Gives the step before a stop the problem until then, and the stop what followed.
     /// So a restart that mends a lasting problem cannot hide it.</summary>
-    public static void SplitStory(WrittenStep before, WrittenStep restart, ManualStop stop)
+    public static void SplitStory(
+        WrittenStep before, WrittenStep restart, ManualStop stop, ClusterView view)
     {
         if (before.Story is not { } story || story.EndedAt < stop.Time)
         {
@@ -41,7 +42,7 @@ internal static class RepeatedStops
         }
 
         var distance = stop.Time - story.Time;
-        before.Story = story with { Unmended = Shift(stop.Unmended, distance) };
+        before.Story = story with { Unmended = Shift(FindMended(story, stop, view), distance) };
         restart.Story = new(stop.Sequence, stop.Time, story.Line, story.Effect)
         {
             Outcome = story.Outcome,
@@ -54,6 +55,21 @@ internal static class RepeatedStops
         static LastingProblem? Shift(LastingProblem? problem, TimeSpan span) => problem is null
             ? null
             : problem with { From = Durations.Max(problem.From + span, TimeSpan.Zero) };
+    }
+
+    /// <summary>An export awaits the end of a lasting problem before it restarts, and so misses a
+    /// bug that needs the restart amid the recovery. That is right only if the restart has ended
+    /// the problem, and the framework has had the time to end it before.</summary>
+    private static LastingProblem? FindMended(ActionStory story, ManualStop stop, ClusterView view)
+    {
+        var hasOutlasted = story.Judgement?.Problem is { EndsByItself: false, IsFinal: false };
+        if (stop.Unmended is not { } problem || hasOutlasted)
+        {
+            return null;
+        }
+
+        var stood = DebuggerStop.Sum(view.DebuggerStops, stop.Time + problem.From, stop.Time);
+        return problem with { Length = problem.Length - stood };
     }
 
     /// <summary>A restart that was over before the failure matters only as the possible cause of a

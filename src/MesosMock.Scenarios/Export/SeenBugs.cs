@@ -150,7 +150,7 @@ internal sealed class SeenBugs
             .. _findings.Select(finding =>
                 $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}"),
             .. _written.Select(DescribeProblem).OfType<string>(),
-            .. _written.Select(step => step.Story?.Judgement?.Weakness?.Text).OfType<string>(),
+            .. _written.Select(DescribeWeakness).OfType<string>(),
             .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
         ];
         if (_frameworkLeftAt is not null)
@@ -253,6 +253,9 @@ internal sealed class SeenBugs
         var problem = step == _written[^1] ? FindLasting(step) : FindUnrecovered(step);
         return step.Story?.CauseAtStop ?? problem?.Text;
     }
+
+    private static string? DescribeWeakness(WrittenStep step) =>
+        step.Story?.CauseAtStop ?? step.Story?.Judgement?.Weakness?.Text;
 
     private LastingProblem? FindLasting(WrittenStep step)
     {

@@ -266,7 +266,7 @@ internal sealed class StepList
         {
             // A restart must not forestall a crash at the failure before it.
             step.After = Durations.Max(step.After, ManualStops.CrashTime * Speed);
-            RepeatedStops.SplitStory(previous, step, stop);
+            RepeatedStops.SplitStory(previous, step, stop, _view);
         }
     }
 

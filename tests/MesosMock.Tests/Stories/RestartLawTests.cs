@@ -178,6 +178,24 @@ public sealed class RestartLawTests
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, Bug.None)).Verdict);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_restart_amid_a_recovery_is_not_put_off_until_its_end(bool isInDebugger)
+    {
+        var traits = isInDebugger ? new() : BrokenByRestart(new());
+        var run = new HandRun(traits with { Backoff = _ => 25 }, Options);
+        run.Act(Fail, 0);
+        run.Runner.StopInDebugger(isInDebugger ? 19 : 0);
+        run.Wait(isInDebugger ? 1 : 20);
+        Stop(run, down: 2, then: 30);
+
+        var export = run.Export();
+
+        Assert.Contains(Restart, export);
+        Assert.DoesNotContain("expect = ", export.Split(Restart)[0]);
+    }
+
     [Fact]
     public async Task A_restart_revives_no_framework_that_has_crashed()
     {
