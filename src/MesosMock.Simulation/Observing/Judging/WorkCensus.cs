@@ -173,7 +173,7 @@ internal sealed class WorkCensus
         }
 
         var copies = TaskSuccession.FindReturnedCopy(running);
-        return copies is [] ? running.TakeLast(2) : copies;
+        return copies is [] ? running.OrderBy(task => task.LaunchedAt).TakeLast(2) : copies;
     }
 
     private bool TryAddPiece(IGrouping<WorkKey, ClusterTask> tasks)
