@@ -168,6 +168,8 @@ internal sealed class ScenarioSteps(
             return [];
         }
 
+        had = had with { Running = had.Running - start.CountAddedBefore(step.Story) };
+
         // "steady" has waited for the services. Jobs beside them matter only to a failure that can
         // hit any task, such as a failover.
         var hasOnlyServices = !had.HasStartingTasks && had.Running <= start.Expectation.Services;

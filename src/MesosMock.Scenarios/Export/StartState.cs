@@ -12,7 +12,7 @@ internal sealed class StartState
         var stories = view.Stories.Where(story => scope.Includes(story.Sequence)
             && (story.Source != StorySource.Configuration || scope.Repeats(story))).ToList();
         var withWork = stories.FindAll(story => story.Work is not null);
-        if (FindMain(withWork) is { Work: { } work } first)
+        if (FindMain(withWork) is { } first && FindFreshWork(first) is { } work)
         {
             ReadWork(withWork, first, work);
         }
@@ -58,11 +58,28 @@ internal sealed class StartState
             End = PastRun.IsFinishedJob(_view) ? WorkEnd.Reached : WorkEnd.Unknown,
         });
 
+    /// <summary>A fresh framework lacks the tasks that it has added at earlier failures.</summary>
+    public int CountAddedBefore(ActionStory? later)
+    {
+        var services = later?.Work?.Services ?? 0;
+        var fresh = services;
+        foreach (var story in _view.Stories.Where(one => one.Sequence < later?.Sequence).Reverse())
+        {
+            if (story is { Judgement.Weakness: { Kind: ProblemKind.AppGrown } grown, Work: { } had }
+                && had.Services + grown.Found - grown.Expected == fresh)
+            {
+                fresh = had.Services;
+            }
+        }
+
+        return services - fresh;
+    }
+
     private void ReadWork(List<ActionStory> stories, ActionStory main, SeenWork work)
     {
         // An earlier action during the framework's start says nothing about its work.
         var place = stories.IndexOf(main);
-        var works = stories.Select(story => story.Work).OfType<SeenWork>().ToList();
+        var works = stories.Select(FindFreshWork).OfType<SeenWork>().ToList();
         var settled = works[..place].Where(earlier => !earlier.MayGrow).Append(work).ToList();
         var later = works[place..];
         var running = settled.Min(seen => seen.Running);
@@ -73,31 +90,16 @@ internal sealed class StartState
         // Real tasks may yet finish, so their number is stated only where a surplus is the bug.
         var mayBeJobs = _view.Options.RunsTasks && main.Judgement?.Problem?.Damage != Damage.Twice;
         IsExact = isSame && work.Services > 0 && isComplete && !mayBeJobs;
-        var added = IsExact ? CountAddedBefore(stories[0]) : 0;
-        Work = work with
-        {
-            Running = running - added,
-            Services = work.Services - added,
-            MayGrow = !IsExact,
-        };
+        Work = work with { Running = running, MayGrow = !IsExact };
         Time = work.StartTime;
     }
 
-    /// <summary>A fresh framework lacks the tasks that it has added at earlier failures.</summary>
-    private int CountAddedBefore(ActionStory first)
+    private SeenWork? FindFreshWork(ActionStory story)
     {
-        var services = first.Work?.Services ?? 0;
-        var fresh = services;
-        foreach (var story in _view.Stories.TakeWhile(story => story != first).Reverse())
-        {
-            if (story is { Judgement.Weakness: { Kind: ProblemKind.AppGrown } grown, Work: { } had }
-                && had.Services + grown.Found - grown.Expected == fresh)
-            {
-                fresh = had.Services;
-            }
-        }
-
-        return services - fresh;
+        var added = CountAddedBefore(story);
+        return story.Work is { } work
+            ? work with { Running = work.Running - added, Services = work.Services - added }
+            : null;
     }
 
     private void ReadJobs(List<ActionStory> stories, ActionStory main)

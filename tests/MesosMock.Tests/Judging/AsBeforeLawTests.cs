@@ -40,14 +40,16 @@ public sealed class AsBeforeLawTests
         Assert.Equal("Pass Pass Pass Pass Pass Pass", verdicts);
     }
 
-    [Fact]
-    public async Task Each_growth_is_told_with_its_numbers_and_its_export_starts_afresh()
+    [Theory]
+    [InlineData(Fail)]
+    [InlineData("tasks force task(work-1,state=RUNNING) FAILED")]
+    public async Task Each_growth_is_told_with_its_numbers_and_its_export_starts_afresh(string line)
     {
         var run = new HandRun(Growing, agents: 6);
 
         foreach (var before in new[] { 3, 4, 5 })
         {
-            var end = run.Act(Fail, 45).End;
+            var end = run.Act(line, 45).End;
             Assert.StartsWith($"work grew from {before} to {before + 1} tasks", end);
             Assert.EndsWith("set replicas", end);
         }
@@ -94,6 +96,8 @@ public sealed class AsBeforeLawTests
     [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; wait 2; launch db-2.5", "Pass")]
     [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; launch web-3.5", "Weak AppGrown")]
     [InlineData($"{Two}; {Deploy}; fail db-1.4; launch db-1.5 db-2.6", "Weak AppGrown")]
+    [InlineData(
+        $"{Nameless}; expect set replicas=3; agents add; launch web.4", "Fail TooManyTasks")]
     [InlineData($"{Equal}; fail a; launch web@d web@e", "Weak AppGrown")]
     [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Pass")]
     [InlineData($"{Nameless}; disconnect; launch web.4", "Fail HealthyTaskCopied")]
