@@ -115,7 +115,7 @@ public sealed class EveryFaultTests
         new("wire.corrupt", Trigger.TaskFails, PassesOnceHealed,
             Bug.CrashesAtUnknown, StaysAwayOnceHealed),
         new("wire.fragment", Trigger.TaskFails, PassesOnceHealed,
-            Bug.ChokesOnSplitRecords, "Fail NotSubscribed, Fail"),
+            Bug.ChokesOnSplitRecords, StaysAway),
         new("wire.huge-offers", Trigger.TaskFails, Passes, Bug.IgnoresDropped, LosesWork),
         new("wire.unknown", Trigger.TaskFails, PassesOnceHealed, Bug.CrashesAtUnknown, StaysAway),
         new("zookeeper.away", Trigger.Reconnect, PassesOnceHealed,
