@@ -91,6 +91,7 @@ public sealed class OwnClockLawTests
     [Theory]
     [InlineData($"{Named}; wait 8; kill a", "Pass")]
     [InlineData($"{Named}; wait 8; fail a", Unkilled)]
+    [InlineData($"{Named}; wait 8; finish a", "Pass")]
     [InlineData($"{Named}; wait 8; fail d", Unkilled)]
     [InlineData($"{Named}; wait 4; {Flap}; kill a", "Pass")]
     [InlineData($"{Equal}; wait 8; fail a", Unkilled)]

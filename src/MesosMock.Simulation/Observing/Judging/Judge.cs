@@ -532,7 +532,11 @@ internal sealed class Judge
             return problem;
         }
 
-        Jobs.OnHealthy(_tasks);
+        // The further tasks of an app may yet turn out to be jobs, whose ends a test must await.
+        if (workload.Baseline.Growth is null)
+        {
+            Jobs.OnHealthy(_tasks);
+        }
 
         // A recovery may have a burst of calls, so a flood counts only after the calm time.
         var wasFlooding = Problem is { Kind: ProblemKind.CallFlood };

@@ -90,7 +90,9 @@ internal sealed class ProblemClocks
             _longest = ended;
         }
 
-        if (!copies.HasReturnedTask || copies.Tasks.Any(task => task.IsKillAsked))
+        var hasNoFailure = copies.Tasks.Any(
+            task => task.IsKillAsked || task.State == TaskState.Finished);
+        if (!copies.HasReturnedTask || hasNoFailure)
         {
             return;
         }
