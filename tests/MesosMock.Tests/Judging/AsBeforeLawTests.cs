@@ -101,6 +101,8 @@ public sealed class AsBeforeLawTests
     [InlineData($"{Equal}; fail a; launch web@d web@e", "Weak AppGrown")]
     [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Pass")]
     [InlineData($"{Nameless}; disconnect; launch web.4", "Fail HealthyTaskCopied")]
+    [InlineData(
+        $"{Nameless}; expect set replicas=3; disconnect; launch web.4", "Fail HealthyTaskCopied")]
     [InlineData($"{Nameless}; disconnect; launch db.4 db.5", "Pass")]
     public void More_tasks_of_an_app_need_a_reason(string script, string expected) =>
         Assert.Equal(expected, new ScriptedRun().Play(script, "wait 140").Outcome);
@@ -111,6 +113,7 @@ public sealed class AsBeforeLawTests
     [InlineData(true, "launch web-3.4", Verdict.Pass)]
     [InlineData(true, "launch web-3.4; fail web-1.1; launch web-1.3", Verdict.Pass)]
     [InlineData(true, "launch db-1.3; wait 90; fail db-1.3; launch db-1.4 db-2.5", Verdict.Weak)]
+    [InlineData(true, "launch db-1.3; wait 90; fail web-1.1; launch web-1.4 db-2.5", Verdict.Weak)]
     internal void A_wait_minds_only_the_growth_that_follows_a_failure(
         bool hasWaitedBefore, string script, Verdict expected)
     {

@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Waits;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 using static MesosMock.Tests.Judging.AgreementTests;
@@ -14,6 +15,8 @@ public sealed class OwnClockLawTests
     private const string Flap = "agents partition task:a --detect 1s --return-after 3s; wait 4";
     private const string Named = $"launch web@a api@b; wait 20; {Return}";
     private const string Equal = $"launch web@a web@b web@c; wait 20; {Return}";
+    private const string Ambiguous = "launch web.1 web.2; wait 20; "
+        + "agents partition task(web) --detect 1s; wait 2; launch web.3 web.4; heal";
 
     private static readonly string[] Causes =
     [
@@ -91,6 +94,10 @@ public sealed class OwnClockLawTests
     [Theory]
     [InlineData($"{Named}; wait 8; kill a", "Pass")]
     [InlineData($"{Named}; wait 8; fail a", Unkilled)]
+    [InlineData($"{Named}; wait 8; kill d", "Pass")]
+    [InlineData($"{Named}; time speed 0.1; wait 8; fail a; time speed 1", "Pass")]
+    [InlineData($"{Ambiguous}; wait 8; fail web.1 web.2", Unkilled)]
+    [InlineData($"{Ambiguous}; wait 8; kill web.1 web.2", "Pass")]
     [InlineData($"{Named}; wait 8; finish a", "Pass")]
     [InlineData($"{Named}; wait 8; fail d", Unkilled)]
     [InlineData($"{Named}; wait 4; {Flap}; kill a", "Pass")]
@@ -105,6 +112,32 @@ public sealed class OwnClockLawTests
     public void A_copy_stays_on_record_unless_its_framework_has_killed_it_in_time(
         string script, string expected) =>
         Assert.Equal(expected, new ScriptedRun().Play(script, "wait 20").Outcome);
+
+    [Theory]
+    [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1")]
+    [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1 web.2; launch web.3")]
+    [InlineData("retries_jobs = true", "launch web.1=a api.0=b; wait 20; fail web.1")]
+    public void The_clock_of_lost_work_runs_on_while_the_stream_keeps_breaking(
+        string statement, string loss)
+    {
+        var run = new ScriptedRun($"timeout = '20s'\n{statement}")
+            .Play(loss, "fault add conn.reset --every 8s; wait 60");
+
+        Assert.Equal(Verdict.Fail, run.Hand.Stories[0].Verdict);
+    }
+
+    [Fact]
+    public void An_unkilled_copy_does_not_weaken_the_next_test()
+    {
+        var steady = new SteadyQuestion { Timeout = TimeSpan.FromMinutes(2) };
+        var run = new ScriptedRun().Play("launch web@a api@b");
+        run.Hand.Ask(steady);
+
+        var first = run.Play(Return, "wait 8; fail a").Hand.Ask(steady);
+        var second = run.Play("wait 5; disconnect").Hand.Ask(steady);
+
+        Assert.Equal((Verdict.Weak, Verdict.Pass), (first.Verdict, second.Verdict));
+    }
 
     [Fact]
     public void A_copy_that_fails_at_once_is_named_as_not_verified()
