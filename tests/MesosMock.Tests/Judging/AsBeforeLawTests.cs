@@ -97,7 +97,7 @@ public sealed class AsBeforeLawTests
     [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; launch web-3.5", "Weak AppGrown")]
     [InlineData($"{Two}; {Deploy}; fail db-1.4; launch db-1.5 db-2.6", "Weak AppGrown")]
     [InlineData(
-        $"{Nameless}; expect set replicas=3; agents add; launch web.4", "Fail TooManyTasks")]
+        $"{Nameless}; expect set replicas=3; agents add; launch web.4", "Fail WorkTwice")]
     [InlineData($"{Equal}; fail a; launch web@d web@e", "Weak AppGrown")]
     [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Pass")]
     [InlineData($"{Nameless}; disconnect; launch web.4", "Fail HealthyTaskCopied")]

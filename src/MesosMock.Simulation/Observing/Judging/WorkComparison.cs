@@ -322,9 +322,8 @@ internal sealed class WorkComparison
         PossibleCopies = Copies;
         if (returned is [] && census is not null && !(mayGrow && hasNameless))
         {
-            Copies = FindCopies(census, guesses: false);
-            var hasGrown = hasTooMany || Growth is not null;
-            PossibleCopies = hasGrown ? FindCopies(census, guesses: true) : Copies;
+            Copies = FindCopies(census, guesses: IsStated);
+            PossibleCopies = Growth is null ? Copies : FindCopies(census, guesses: true);
         }
 
         AllCopies = Copies is [] ? [] : FindAllCopies(tasks, census);
