@@ -49,6 +49,7 @@ public sealed class QueuedJobTests
 
         Assert.Equal("Weak WorkMissing", run.Outcome);
         Assert.Equal((null, null), (run.Line.RecoveredIn, run.Story.TimeToRecover));
+        Assert.Null(run.Hand.Wait(10).RecoveredAfter);
         Assert.Equal(0, run.Line.Jobs?.Waiting);
     }
 

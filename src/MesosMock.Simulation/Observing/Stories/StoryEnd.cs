@@ -79,7 +79,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// </summary>
     public Instant? FirmRecovery => _isRecoveryFirm ? _recovery?.At : null;
 
-    public TimeSpan? RecoveredAfter => (_firstRecovery?.At ?? FirmRecovery) - start;
+    public TimeSpan? RecoveredAfter =>
+        Retries.FindEnd(Weakness, _firstRecovery?.At ?? FirmRecovery) - start;
 
     /// <inheritdoc cref="ActionStory.TimeToRecover"/>
     public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
