@@ -26,7 +26,11 @@ public abstract record Command
     /// between runs, not even between runs with the same seed.
     /// </param>
     /// <param name="Call">The SUBSCRIBE call; validated except against the cluster's state.</param>
-    public sealed record Subscribe(string StreamId, Call Call) : Command;
+    public sealed record Subscribe(string StreamId, Call Call) : Command
+    {
+        /// <summary>The caller's process, for the observers alone; null if it is unknown.</summary>
+        internal ClientProcess? Process { get; init; }
+    }
 
     /// <summary>Asks whether a fault interferes with a valid SUBSCRIBE; 202 means that none does.
     /// Only used while <see cref="Effect.AskBeforeSubscribe"/> requires it.</summary>

@@ -7,7 +7,7 @@ namespace MesosMock.Scenarios.Running;
 internal sealed record StopsInReplay(string? WhyNoPass, string? CauseAtStop, string? Unverified);
 
 /// <summary>Plays the step <c>restart</c> of a replay whose framework the user runs: asks for the
-/// stop and for the start, and sees both at the framework's stream.</summary>
+/// stop and for the start, and learns of both from <see cref="ManualStops"/>.</summary>
 internal sealed class ManualRestart(ScenarioRun run)
 {
     private const string Helped = "your restart of the framework may have ended its problem";
@@ -20,7 +20,7 @@ internal sealed class ManualRestart(ScenarioRun run)
     private Phase _phase;
     private TimeSpan _down;
     private TimeSpan _phaseBegan;
-    private long _askedAfter;
+    private long? _earlierStop;
     private (bool IsBlamed, bool IsFailureUnderWay) _momentAsked;
     private Instant _polledAt;
     private string? _unverified;
@@ -55,7 +55,7 @@ internal sealed class ManualRestart(ScenarioRun run)
 
     /// <summary>Whether the framework has closed its stream at a failure, and is not back.
     /// </summary>
-    public bool HasCrashed => Stops is { Last.Return: null, IsExplained: true };
+    public bool HasCrashed => Stops is { Last.Return: null, Reason: not StopReason.User };
 
     private ManualStops Stops => run.Cluster.Simulator.Observers.ManualStops;
 
@@ -69,9 +69,8 @@ internal sealed class ManualRestart(ScenarioRun run)
     public Task<LineOutcome> AskAsync(Step step)
     {
         // The user may have stopped it during the countdown, but a crash is no answer.
-        _askedAfter = Stops is { Last: { Return: null } early, IsExplained: false }
-            ? early.Sequence - 1
-            : run.Journal.Last;
+        var isEarly = Stops is { Last.Return: null, Reason: StopReason.User };
+        _earlierStop = isEarly ? null : Stops.Last?.Sequence;
         _down = NeedsDowntime(step) ? step.Down : TimeSpan.Zero;
         _momentAsked = Moment;
         _stopped = new();
@@ -88,7 +87,7 @@ internal sealed class ManualRestart(ScenarioRun run)
         }
 
         _polledAt = run.Cluster.Now;
-        if (_phase == Phase.AwaitsStop && Stops.Last is { } stop && stop.Sequence > _askedAfter)
+        if (_phase == Phase.AwaitsStop && Stops.Last is { } stop && stop.Sequence != _earlierStop)
         {
             OnStop(stop);
         }
@@ -105,6 +104,11 @@ internal sealed class ManualRestart(ScenarioRun run)
 
         var isEarly = _phase == Phase.StaysDown;
         Begin(Phase.None);
+        if (Stops.Reason == StopReason.Reconnect)
+        {
+            return "the framework has only reconnected; the story needs a restart of its process";
+        }
+
         return isEarly
             ? $"the framework was back too soon; it must stay stopped for {SpanText.Rough(_down)}"
             : null;

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Stories;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
@@ -13,10 +14,14 @@ internal sealed class SubscriptionHandler(EndpointServices services)
 {
     private static readonly CallReply Opened = new(StatusCodes.Status200OK, "");
 
+    private readonly ClientProcesses _clients = new(services.Streams.Time);
+
     /// <summary>Opens a scheduler's stream and waits for its end.</summary>
     /// <returns>Completes when the stream has ended and the simulator knows that.</returns>
     public async Task ServeSchedulerAsync(HttpContext context, Call call, WireFormat format)
     {
+        var process = await FindProcessAsync(context.Connection, call);
+
         // Random even if the run has a given seed: a stream id must never repeat.
         var streamId = Guid.NewGuid().ToString();
         context.Response.Headers[SchedulerEndpoint.StreamIdHeader] = streamId;
@@ -29,7 +34,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         };
         Command opening = services.IsAtDeposed(context)
             ? new Command.AtDeposed(services.Master, streamId, call)
-            : new Command.Subscribe(streamId, call);
+            : new Command.Subscribe(streamId, call) { Process = process };
         await RunAsync(
             context,
             stream,
@@ -77,6 +82,21 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             call: null,
             () => WireText.Of(call),
             new Command.Executor(agent, streamId, call));
+    }
+
+    private async ValueTask<ClientProcess?> FindProcessAsync(ConnectionInfo connection, Call call)
+    {
+        var name = call.Subscribe!.FrameworkInfo.Name; // validated
+        if (!services.Options.FindsFrameworkProcess || connection.RemoteIpAddress is not { } address
+            || !await services.Loop.ReadAsync(
+                cluster => cluster.Simulator.Observers.ManualStops.Follows(name)))
+        {
+            return null;
+        }
+
+        // The search reads files, which must not block the socket's thread.
+        return await Task.Run(
+            () => _clients.Find(new(address, connection.RemotePort), connection.LocalPort));
     }
 
     private async Task RunAsync(

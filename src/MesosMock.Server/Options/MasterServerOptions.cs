@@ -143,6 +143,10 @@ public sealed record MasterServerOptions
     /// <summary>Null if every SUBSCRIBE reaches the cluster at once.</summary>
     internal SubscribeGate? SubscribeGate { get; init; }
 
+    /// <summary>Whether the user starts the framework, so that only a look at its process tells a
+    /// restart from a reconnect.</summary>
+    internal bool FindsFrameworkProcess { get; init; }
+
     /// <summary>An extra port on 127.0.0.1 for the control API, which stays open when a fault
     /// closes the master's port. 0 picks a free one; null for none.</summary>
     internal int? SpareControlPort { get; init; }

@@ -123,6 +123,10 @@ internal sealed class Observers
         {
             Stories.BeforeShortening();
         }
+        else if (command is Command.Subscribe)
+        {
+            ManualStops.NoticeEndOfProcess(_commandEntry - 1);
+        }
         else if (command is Command.StreamClosed closed)
         {
             ManualStops.OnClosing(closed.StreamId, _commandEntry);
@@ -143,7 +147,7 @@ internal sealed class Observers
         History?.OnCommandApplied(command, _commandEntry, reply);
         if (command is Command.Subscribe subscribe)
         {
-            ManualStops.OnSubscribed(subscribe.StreamId, _commandEntry);
+            ManualStops.OnSubscribed(subscribe, _commandEntry);
         }
 
         if (command is Command.Scheduler { Call: { Accept: { } accept, FrameworkId: { } id } })
@@ -183,6 +187,7 @@ internal sealed class Observers
     public void OnTurnEnded()
     {
         Silences.Update();
+        ManualStops.Update();
         DebuggerStops.Update();
         Stories.EndTurn();
         Awaited.OnTurnEnded();

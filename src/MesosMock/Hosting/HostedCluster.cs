@@ -113,6 +113,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         options = options with
         {
             Checks = checkHost.Task,
+            FindsFrameworkProcess = plan.Command is null,
             Tests = options.IsDrivenByTest ? testHost.Task : null,
         };
         var mock = await SupervisedMock.StartAsync(

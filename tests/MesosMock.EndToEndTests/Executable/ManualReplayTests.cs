@@ -86,6 +86,38 @@ public sealed class ManualReplayTests
         await UntilLoggedAsync(mock, "replay: start your framework again now");
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_replay_asks_for_a_stop_that_came_while_the_framework_was_disconnected()
+    {
+        using var config = new TemporaryFile(Stated);
+        await using var mock = await MockProcess.StartAsync("--like-mesos", "-c", config.Path);
+        using (new Demo(mock))
+        {
+            await mock.Control.WaitAsync("count(task(state=RUNNING)) == 8");
+            await mock.Control.DoAsync("master failover --gap 6s");
+
+            // An earlier end of the process would look like a crash.
+            await UntilToldAsync(mock, "leads in 0:0[0-4]|sent SUBSCRIBE");
+        }
+
+        using (new Demo(mock))
+        {
+            await mock.Control.WaitAsync("count(framework(state=connected)) == 1");
+        }
+
+        await mock.Control.DoAsync("scheduler replay");
+        using var fresh = new Demo(mock);
+
+        await UntilLoggedAsync(mock, "replay: (stop|restart) your framework now");
+    }
+
+    private static Task UntilToldAsync(MockProcess mock, string pattern) =>
+        Patience.UntilAsync(async () =>
+        {
+            var stories = (await mock.Control.ReadAsync("stories")).Text;
+            return Regex.IsMatch(stories, pattern) ? null : $"no {pattern} in {stories}";
+        });
+
     private static Task UntilLoggedAsync(MockProcess mock, string pattern) =>
         Patience.UntilAsync(() => Task.FromResult(
             Regex.IsMatch(mock.Errors, pattern) ? null : $"no {pattern} in {mock.Errors}"));

@@ -121,6 +121,9 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// know its process.</summary>
     public bool IsByHand { get; init; }
 
+    /// <summary>Whether the server finds the process behind a SUBSCRIBE, as on Linux.</summary>
+    public bool IsProcessVisible { get; init; }
+
     /// <summary>How long the framework gets no CPU time after the first action.</summary>
     public TimeSpan StarvedFor { get; init; }
 

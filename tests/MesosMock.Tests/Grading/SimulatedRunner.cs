@@ -194,7 +194,12 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _streamId = $"stream-{_streams}";
         _streams++;
         _shape = StreamShape.Usual;
-        Apply(new Command.Subscribe(_streamId, call));
+        var stops = _stops;
+        var process = new ClientProcess(stops, HasEnded: () => _stops != stops);
+        Apply(new Command.Subscribe(_streamId, call)
+        {
+            Process = _traits.IsProcessVisible ? process : null,
+        });
         return 200;
     }
 
@@ -219,6 +224,13 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             _unread.Clear();
             _cluster.Apply(new Command.StreamClosed(id));
         }
+    }
+
+    /// <summary>Lets the framework give up its stream, and subscribe again.</summary>
+    public void Reconnect()
+    {
+        Close();
+        _framework?.Disconnect();
     }
 
     /// <summary>Applies a command to the cluster. As in the server, the scenario interpreter sees a

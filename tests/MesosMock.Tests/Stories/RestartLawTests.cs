@@ -11,12 +11,14 @@ public sealed class RestartLawTests
     private const string Cause = "1 task still missing: work-1; then flawed disconnected";
     private const string Ratio = "ratio set task_failed=1 --every 40s";
     private const string Twice = "fault add update.duplicate --max 1";
+    private const string Failover = "master failover --gap 20s";
     private const string FailFirst = "tasks force task(work-1) FAILED";
 
     private static readonly MasterServerOptions Options =
         new Row(Bug.None, Fail, "", Roomy).Options;
 
     private static readonly FrameworkTraits Forgetful = new() { Forgets = _ => true };
+    private static readonly FrameworkTraits Visible = new() { IsProcessVisible = true };
 
     public enum When
     {
@@ -359,6 +361,78 @@ public sealed class RestartLawTests
     }
 
     [Theory]
+    [InlineData($"{Fail};1;stop;1;start;20", 1)]
+    [InlineData($"{Fail};1;stop;start;20", 1)]
+    [InlineData($"{Fail};1;close;20", 0)]
+    [InlineData($"close;{Fail};20", 0)]
+    [InlineData($"close;20;{Fail};1;stop;1;start;20", 1)]
+    [InlineData($"{Failover};3;stop;1;start;60", 1)]
+    [InlineData($"{Failover};3;stop;start;60", 1)]
+    [InlineData($"{Failover};stop;1;start;60", 0)]
+    [InlineData($"{Failover};60", 0)]
+    [InlineData($"{Twice};{Fail};2;stop;1;start;20", 1)]
+    [InlineData($"{Twice};{Fail};2;close;1;stop;1;start;20", 1)]
+    [InlineData($"{Fail};stop;1;{FailFirst};1;start;20", 0)]
+    [InlineData("frameworks remove all;2;stop;1;start;20", 0)]
+    [InlineData($"other;{Fail};1;other leaves;1;other;1;close;20", 0)]
+    public void The_process_tells_a_restart_from_a_reconnect(string script, int restarts)
+    {
+        var run = Play(Visible with { ReconnectPause = 4 }, script);
+
+        Assert.Equal(restarts, run.Export().Split(Restart).Length - 1);
+    }
+
+    [SampledTheory(1)]
+    [MemberData(nameof(Designs))]
+    public async Task A_restart_during_a_failover_is_repeated(Design design)
+    {
+        var correct = Visible with { Design = design };
+        var buggy = correct with { Bug = Bug.ForgetsItsId };
+        var run = Play(buggy, $"{Failover};3;stop;1;start;60");
+
+        var export = run.ExportFailed();
+
+        Assert.Contains(run.Stories[0].Steps, step => step.Text == "the process of flawed ended");
+        foreach (var (traits, expected) in new[] { (buggy, Verdict.Fail), (correct, Verdict.Pass) })
+        {
+            var played = LiveReplay.Conclude(await HandRun.PlayAsync(export, traits));
+            var replayed = await new ManualReplay(export, traits).PlayAsync();
+            Assert.All([played, replayed], outcome =>
+                Assert.True(outcome.Verdict == expected, $"{outcome.Sentence}\n{export}"));
+        }
+    }
+
+    [Fact]
+    public async Task A_framework_that_reconnects_by_itself_need_not_save_its_id()
+    {
+        var unsaved = Visible with { Bug = Bug.ForgetsItsId };
+
+        var export = Play(unsaved, $"{Fail};1;close;30").Export();
+
+        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, unsaved)).Verdict);
+    }
+
+    [Fact]
+    public async Task A_reconnect_does_not_stand_in_for_the_restart_of_a_replay()
+    {
+        var export = Play(Visible, $"{Fail};1;stop;1;start;30").Export();
+        var replay = new ManualReplay(export, Visible) { Delay = 400, Acts = Reconnect };
+
+        var outcome = await replay.PlayAsync();
+
+        Assert.Equal(Verdict.Unclear, outcome.Verdict);
+        Assert.Contains("only reconnected", outcome.Sentence);
+
+        static void Reconnect(SimulatedRunner runner, double seconds)
+        {
+            if (seconds == 2)
+            {
+                runner.Reconnect();
+            }
+        }
+    }
+
+    [Theory]
     [InlineData("stop;5", true)]
     [InlineData("stop;5;start;5", false)]
     [InlineData($"stop;5;start;5;{Disconnect};2", false)]
@@ -384,6 +458,7 @@ public sealed class RestartLawTests
             {
                 "stop" => () => run.Runner.Stop(isPause: false),
                 "start" => () => Assert.True(run.Runner.ContinueAsync().IsCompleted),
+                "close" => run.Runner.Reconnect,
                 "debugger" => () => run.Runner.StopInDebugger(200),
                 "command" => () => run.Runner.ShowsProcess = true,
                 "other" => () => run.Cluster.Apply(new Command.Subscribe("other", other)),

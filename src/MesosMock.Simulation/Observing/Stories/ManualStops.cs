@@ -2,10 +2,10 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>A framework that the mock does not run has closed its stream, as it does when its user
-/// stops it.</summary>
-/// <param name="Sequence">The journal entry of the stream's end.</param>
-/// <param name="Time">When the stream ended.</param>
+/// <summary>A framework that the mock does not run has closed its stream or has ended, as it does
+/// when its user stops it.</summary>
+/// <param name="Sequence">The newest journal entry at that moment.</param>
+/// <param name="Time">When that was.</param>
 /// <param name="Framework">The framework's name.</param>
 internal sealed record ManualStop(long Sequence, Instant Time, string Framework)
 {
@@ -22,56 +22,144 @@ internal sealed record ManualStop(long Sequence, Instant Time, string Framework)
 /// <summary>The SUBSCRIBE that ends a <see cref="ManualStop"/>.</summary>
 internal sealed record ManualReturn(long Sequence, Instant Time, bool HasSameId);
 
+/// <summary>The process that holds a framework's stream.</summary>
+/// <param name="Id">Its number.</param>
+/// <param name="HasEnded">Looks whether it still runs.</param>
+internal sealed record ClientProcess(int Id, Func<bool> HasEnded);
+
+/// <summary>Why a framework's stream or process has ended.</summary>
+internal enum StopReason
+{
+    User,
+
+    /// <summary>It ended too soon after a failure for a person to have done it.</summary>
+    Crash,
+
+    /// <summary>The framework has given up a connection that a fault had hit.</summary>
+    Fault,
+
+    /// <summary>The same process has subscribed again, with its id.</summary>
+    Reconnect,
+}
+
 /// <summary>Tells the stories when the user stops the tested framework, and starts it again. The
-/// mock sees only the stream, so an end that a failure explains is no stop.</summary>
+/// framework's process decides that. Where the mock cannot see the process, a stop is an end of
+/// the stream that no failure explains.</summary>
 internal sealed class ManualStops(Simulator simulator, Judges judges)
 {
     /// <summary>A framework crashes within this time of a failure, and a person needs longer.
     /// </summary>
     public static readonly TimeSpan CrashTime = TimeSpan.FromSeconds(0.5);
 
-    private FrameworkId _stoppedId;
+    private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>The newest end of a stream; null for none.</summary>
+    private FrameworkId _stoppedId;
+    private ClientProcess? _process;
+    private TimeSpan _nextPollAt;
+
+    /// <summary>The newest end of a stream or a process; null for none.</summary>
     public ManualStop? Last { get; private set; }
 
-    /// <summary>Whether a failure explains <see cref="Last"/>.</summary>
-    public bool IsExplained { get; private set; }
+    /// <summary>The reason for <see cref="Last"/>.</summary>
+    public StopReason Reason { get; private set; }
 
     private StoryRecorder Stories => simulator.Observers.Stories;
 
+    /// <summary>Whether a framework of this name is the tested one, or is about to be, and the mock
+    /// does not run it.</summary>
+    public bool Follows(string name) =>
+        simulator.Observers.Scheduler.View is null && (judges.Tested?.Info.Name ?? name) == name;
+
     public void OnClosing(string stream, long entry)
     {
-        if (simulator.Observers.Scheduler.View is not null
-            || simulator.FrameworkTable.FindByStream(stream) is not { } framework
-            || framework.Info.Name != judges.Tested?.Info.Name)
+        if (simulator.FrameworkTable.FindByStream(stream) is not { } framework
+            || !Follows(framework.Info.Name) || IsStopped(framework))
         {
             return;
         }
 
+        var rules = simulator.Faults.Rules;
+        var isOfFault = rules.Any(rule => MayHaveBrokenConnection(rule, framework));
+        Begin(framework, entry, isOfFault ? StopReason.Fault : StopReason.User);
+    }
+
+    public void Update()
+    {
+        var now = simulator.Observers.RealTime.Now;
+        if (now >= _nextPollAt)
+        {
+            _nextPollAt = now + PollPause;
+            NoticeEndOfProcess(simulator.Journal.Last);
+        }
+    }
+
+    /// <summary>A framework that is disconnected has no stream that could end with it.</summary>
+    public void NoticeEndOfProcess(long entry)
+    {
+        if (_process is null || !_process.HasEnded())
+        {
+            return;
+        }
+
+        _process = null;
+        if (judges.Tested is not { UnregisteredAt: null } framework
+            || (IsStopped(framework) && Reason != StopReason.Fault))
+        {
+            return;
+        }
+
+        Begin(framework, entry, StopReason.User);
+        if (framework.StreamId is null)
+        {
+            var text = $"the process of {framework.Info.Name} ended";
+            foreach (var story in Stories.Drafts.Where(story => story.IsFollowed))
+            {
+                story.Add(simulator.Now, new StepText(StoryStepKind.Did, text), isCaused: false);
+            }
+        }
+    }
+
+    public void OnSubscribed(Command.Subscribe subscribe, long entry)
+    {
+        if (simulator.FrameworkTable.FindByStream(subscribe.StreamId) is not { } framework)
+        {
+            return;
+        }
+
+        if (Last is { Return: null } stop && framework.Info.Name == stop.Framework)
+        {
+            var back = new ManualReturn(entry, simulator.Now, framework.Id == _stoppedId);
+            var isSameProcess = _process is not null && _process.Id == subscribe.Process?.Id;
+            End(stop with { Return = back }, isReconnect: isSameProcess && back.HasSameId);
+        }
+
+        if (Follows(framework.Info.Name))
+        {
+            _process = subscribe.Process;
+        }
+    }
+
+    private bool IsStopped(Framework framework) =>
+        Last is { Return: null } && _stoppedId == framework.Id;
+
+    private void Begin(Framework framework, long entry, StopReason reason)
+    {
         Last = new(entry, simulator.Now, framework.Info.Name);
         _stoppedId = framework.Id;
-        IsExplained = FollowsFailureAtOnce()
-            || simulator.Faults.Rules.Any(rule => MayHaveBrokenConnection(rule, framework));
-        foreach (var story in IsExplained ? [] : Stories.Drafts)
+        Reason = FollowsFailureAtOnce() ? StopReason.Crash : reason;
+        foreach (var story in Reason == StopReason.User ? Stories.Drafts : [])
         {
             story.Stops.OnStop(Last, story);
         }
     }
 
-    public void OnSubscribed(string stream, long entry)
+    private void End(ManualStop stop, bool isReconnect)
     {
-        if (Last is not { Return: null } stop
-            || simulator.FrameworkTable.FindByStream(stream) is not { } framework
-            || framework.Info.Name != stop.Framework)
-        {
-            return;
-        }
-
-        Last = stop with { Return = new(entry, simulator.Now, framework.Id == _stoppedId) };
+        Last = stop;
+        Reason = isReconnect ? StopReason.Reconnect : Reason;
         foreach (var story in Stories.Drafts)
         {
-            story.OnReturn(Last);
+            story.OnReturn(stop);
         }
     }
 

@@ -18,7 +18,7 @@ internal sealed class StoryStops
 
         var stops = simulator.Observers.ManualStops;
         var isDown = head.Moment is not null && !simulator.Observers.Scheduler.HasSubscriber;
-        var isOfUser = head.Moment is { WasAway: true } || !stops.IsExplained;
+        var isOfUser = head.Moment is { WasAway: true } || stops.Reason == StopReason.User;
         if (isOfUser && stops.Last is { } earlier && (isDown || earlier.Return is not null))
         {
             _steps.Add(earlier);
@@ -58,6 +58,12 @@ internal sealed class StoryStops
 
     public void OnReturn(ManualStop stop, StoryDraft story)
     {
+        if (_simulator.Observers.ManualStops.Reason == StopReason.Reconnect)
+        {
+            _steps.RemoveAll(step => step.Sequence == stop.Sequence);
+            return;
+        }
+
         if (_steps is [.., var last] && last.Sequence == stop.Sequence)
         {
             _steps[^1] = stop;
