@@ -276,8 +276,9 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         {
             var isRestart = line != Step.Pause;
             run.Cluster.Simulator.Observers.Linter?.OnProcessStopped(run.Subject.Name, isRestart);
-            var hasCrashedByHand = run.ByHand.Plays(line) && run.ByHand.HasCrashed;
-            if (step.IsOptional && (run.Subject.ExitCode is not null || hasCrashedByHand))
+            var hasCrashedByHand =
+                step.IsOptional && run.ByHand.Plays(line) && run.ByHand.TrySkipAfterCrash();
+            if (hasCrashedByHand || (step.IsOptional && run.Subject.ExitCode is not null))
             {
                 return Task.FromResult(LineOutcome.Refused("the process has exited"));
             }

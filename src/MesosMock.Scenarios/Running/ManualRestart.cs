@@ -20,7 +20,7 @@ internal sealed class ManualRestart(ScenarioRun run)
     private Phase _phase;
     private TimeSpan _down;
     private TimeSpan _phaseBegan;
-    private long? _earlierStop;
+    private (long? Sequence, StopReason Reason) _earlierStop;
     private (bool IsBlamed, bool IsFailureUnderWay) _momentAsked;
     private Instant _polledAt;
     private string? _unverified;
@@ -53,10 +53,6 @@ internal sealed class ManualRestart(ScenarioRun run)
         _ => null,
     };
 
-    /// <summary>Whether the framework has closed its stream at a failure, and is not back.
-    /// </summary>
-    public bool HasCrashed => Stops is { Last.Return: null, Reason: not StopReason.User };
-
     private ManualStops Stops => run.Cluster.Simulator.Observers.ManualStops;
 
     private (bool IsBlamed, bool IsFailureUnderWay) Moment =>
@@ -65,12 +61,26 @@ internal sealed class ManualRestart(ScenarioRun run)
     public bool Plays(string line) =>
         line == Step.Restart && run.Scenario.Assumptions.AsksForRestarts && !run.Host.IsStarted;
 
+    /// <summary>Leaves the step out if the framework has ended at a failure, and is not back.
+    /// </summary>
+    public bool TrySkipAfterCrash()
+    {
+        if (Stops is not { Last.Return: null, Reason: StopReason.Crash, IsProcessRunning: false })
+        {
+            return false;
+        }
+
+        // A framework whose process the mock cannot see may only have closed its stream.
+        _missed = "the framework seemed to have crashed, so its restart was left out";
+        return true;
+    }
+
     /// <summary>Completes when the framework has stopped.</summary>
     public Task<LineOutcome> AskAsync(Step step)
     {
         // The user may have stopped it during the countdown, but a crash is no answer.
         var isEarly = Stops is { Last.Return: null, Reason: StopReason.User };
-        _earlierStop = isEarly ? null : Stops.Last?.Sequence;
+        _earlierStop = (isEarly ? null : Stops.Last?.Sequence, Stops.Reason);
         _down = NeedsDowntime(step) ? step.Down : TimeSpan.Zero;
         _momentAsked = Moment;
         _stopped = new();
@@ -87,7 +97,7 @@ internal sealed class ManualRestart(ScenarioRun run)
         }
 
         _polledAt = run.Cluster.Now;
-        if (_phase == Phase.AwaitsStop && Stops.Last is { } stop && stop.Sequence != _earlierStop)
+        if (_phase == Phase.AwaitsStop && Stops.Last is { } stop && IsAnswer(stop))
         {
             OnStop(stop);
         }
@@ -104,11 +114,6 @@ internal sealed class ManualRestart(ScenarioRun run)
 
         var isEarly = _phase == Phase.StaysDown;
         Begin(Phase.None);
-        if (Stops.Reason == StopReason.Reconnect)
-        {
-            return "the framework has only reconnected; the story needs a restart of its process";
-        }
-
         return isEarly
             ? $"the framework was back too soon; it must stay stopped for {SpanText.Rough(_down)}"
             : null;
@@ -121,6 +126,15 @@ internal sealed class ManualRestart(ScenarioRun run)
             .Any(stop => stop.Unmended is not null && !_askedStops.Contains(stop.Sequence));
         var cause = stories.LastOrDefault(story => story.Cause is not null)?.Cause;
         return new(mayHaveHelped ? Helped : _missed, cause, _unverified);
+    }
+
+    /// <summary>A process that only closes its stream has not been stopped.</summary>
+    private bool IsAnswer(ManualStop stop)
+    {
+        var isNew = (stop.Sequence, Stops.Reason) != _earlierStop;
+        var hasEnded =
+            stop.Return is null ? !Stops.IsProcessRunning : Stops.Reason != StopReason.Reconnect;
+        return isNew && hasEnded;
     }
 
     /// <summary>Whether something may happen while the framework is down.</summary>

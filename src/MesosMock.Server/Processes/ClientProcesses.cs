@@ -16,11 +16,11 @@ internal sealed class ClientProcesses(TimeProvider time)
     // A search takes milliseconds, which a client that subscribes in a loop must not multiply.
     private const int SearchesPerSecondMax = 10;
 
-    // These programs pass on the connections of others, and outlive each restart of those.
+    // These programs connect for others, so their lives say nothing about a framework's.
     private static readonly string[] Relays =
     [
-        "caddy", "docker-proxy", "envoy", "haproxy", "kubectl", "nginx", "pasta", "rootless",
-        "slirp4netns", "socat", "ssh", "toxiproxy",
+        "caddy", "curl", "docker-proxy", "envoy", "haproxy", "kubectl", "nginx", "pasta",
+        "rootless", "slirp4netns", "socat", "ssh", "toxiproxy",
     ];
 
     private readonly Lock _counting = new();

@@ -27,6 +27,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private StreamShape _shape = StreamShape.Usual;
     private string? _streamId;
     private int _streams;
+    private int _starts;
     private int _stops;
     private bool _asksAtTheDoor;
     private ScenarioInterpreter? _interpreter;
@@ -130,7 +131,11 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    public void StartFramework() => _framework = _traits.Create(this, _traits, _store);
+    public void StartFramework()
+    {
+        _starts++;
+        _framework = _traits.Create(this, _traits, _store);
+    }
 
     public Task<LineOutcome> DoAsync(string line)
     {
@@ -195,7 +200,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _streams++;
         _shape = StreamShape.Usual;
         var stops = _stops;
-        var process = new ClientProcess(stops, HasEnded: () => _stops != stops);
+        var process = new ClientProcess(_starts, HasEnded: () => _stops != stops);
         Apply(new Command.Subscribe(_streamId, call)
         {
             Process = _traits.IsProcessVisible ? process : null,

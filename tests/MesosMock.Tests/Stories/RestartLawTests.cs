@@ -374,6 +374,8 @@ public sealed class RestartLawTests
     [InlineData($"{Twice};{Fail};2;close;1;stop;1;start;20", 1)]
     [InlineData($"{Fail};stop;1;{FailFirst};1;start;20", 0)]
     [InlineData("frameworks remove all;2;stop;1;start;20", 0)]
+    [InlineData($"{Fail};close;3;stop;1;start;20", 1)]
+    [InlineData($"{Fail};1;second;20", 1)]
     [InlineData($"other;{Fail};1;other leaves;1;other;1;close;20", 0)]
     public void The_process_tells_a_restart_from_a_reconnect(string script, int restarts)
     {
@@ -412,24 +414,38 @@ public sealed class RestartLawTests
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, unsaved)).Verdict);
     }
 
-    [Fact]
-    public async Task A_reconnect_does_not_stand_in_for_the_restart_of_a_replay()
+    [Theory]
+    [InlineData($"{Fail};3;stop;1;start;30", 0.25)]
+    [InlineData($"{Twice};{Fail};2;close;1;stop;1;start;30", 2)]
+    public async Task A_reconnect_does_not_stand_in_for_the_restart_of_a_replay(
+        string script, double closeAt)
     {
-        var export = Play(Visible, $"{Fail};1;stop;1;start;30").Export();
-        var replay = new ManualReplay(export, Visible) { Delay = 400, Acts = Reconnect };
+        var traits = Visible with { ReconnectPause = 4 };
+        var export = Play(traits, script).Export();
+        var replay = new ManualReplay(export, traits) { Delay = 10, Acts = Reconnect };
 
-        var outcome = await replay.PlayAsync();
+        await replay.PlayAsync();
 
-        Assert.Equal(Verdict.Unclear, outcome.Verdict);
-        Assert.Contains("only reconnected", outcome.Sentence);
+        Assert.Equal(["restart", "start"], replay.Requests);
 
-        static void Reconnect(SimulatedRunner runner, double seconds)
+        void Reconnect(SimulatedRunner runner, double seconds)
         {
-            if (seconds == 2)
+            if (seconds == closeAt)
             {
                 runner.Reconnect();
             }
         }
+    }
+
+    [Fact]
+    public async Task A_restart_after_a_fault_of_the_connection_is_one_stop()
+    {
+        var traits = Visible with { Backoff = _ => 8 };
+        var export = Play(traits, $"{Twice};{Fail};5;stop;1;start;40").Export();
+
+        var outcome = await new ManualReplay(export, traits).PlayAsync();
+
+        Assert.True(outcome.Verdict == Verdict.Pass, outcome.Sentence);
     }
 
     [Theory]
@@ -458,6 +474,7 @@ public sealed class RestartLawTests
             {
                 "stop" => () => run.Runner.Stop(isPause: false),
                 "start" => () => Assert.True(run.Runner.ContinueAsync().IsCompleted),
+                "second" => run.Runner.StartFramework,
                 "close" => run.Runner.Reconnect,
                 "debugger" => () => run.Runner.StopInDebugger(200),
                 "command" => () => run.Runner.ShowsProcess = true,

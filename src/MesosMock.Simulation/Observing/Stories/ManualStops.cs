@@ -54,7 +54,10 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(100);
 
     private FrameworkId _stoppedId;
-    private ClientProcess? _process;
+    private TimeSpan _stoppedAt;
+
+    // The process of the newest SUBSCRIBE, until it ends.
+    private (ClientProcess Process, Framework Framework)? _running;
     private TimeSpan _nextPollAt;
 
     /// <summary>The newest end of a stream or a process; null for none.</summary>
@@ -62,6 +65,9 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
 
     /// <summary>The reason for <see cref="Last"/>.</summary>
     public StopReason Reason { get; private set; }
+
+    /// <summary>Whether the mock sees the framework's process, and that runs.</summary>
+    public bool IsProcessRunning => _running is not null;
 
     private StoryRecorder Stories => simulator.Observers.Stories;
 
@@ -96,14 +102,17 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     /// <summary>A framework that is disconnected has no stream that could end with it.</summary>
     public void NoticeEndOfProcess(long entry)
     {
-        if (_process is null || !_process.HasEnded())
+        if (_running is not var (process, framework) || !process.HasEnded())
         {
             return;
         }
 
-        _process = null;
-        if (judges.Tested is not { UnregisteredAt: null } framework
-            || (IsStopped(framework) && Reason != StopReason.Fault))
+        _running = null;
+
+        // A process that has long outlived its stream has not crashed with it.
+        var endsWithStream = simulator.Observers.RealTime.Now - _stoppedAt < Steadiness.ExitTime;
+        var isKnown = Reason == StopReason.User || (Reason == StopReason.Crash && endsWithStream);
+        if (framework.UnregisteredAt is not null || (IsStopped(framework) && isKnown))
         {
             return;
         }
@@ -126,16 +135,25 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
             return;
         }
 
+        var before = _running?.Process.Id;
+        var isOtherProcess = subscribe.Process is not null && subscribe.Process.Id != before;
+        var isKnownStop = IsStopped(framework) && Reason == StopReason.User;
+        if (isOtherProcess && _running?.Framework.Id == framework.Id && !isKnownStop)
+        {
+            // The new process is there before the old one has ended.
+            Begin(framework, entry - 1, StopReason.User);
+        }
+
         if (Last is { Return: null } stop && framework.Info.Name == stop.Framework)
         {
             var back = new ManualReturn(entry, simulator.Now, framework.Id == _stoppedId);
-            var isSameProcess = _process is not null && _process.Id == subscribe.Process?.Id;
+            var isSameProcess = before is not null && before == subscribe.Process?.Id;
             End(stop with { Return = back }, isReconnect: isSameProcess && back.HasSameId);
         }
 
         if (Follows(framework.Info.Name))
         {
-            _process = subscribe.Process;
+            _running = subscribe.Process is { } process ? (process, framework) : null;
         }
     }
 
@@ -144,8 +162,11 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
 
     private void Begin(Framework framework, long entry, StopReason reason)
     {
-        Last = new(entry, simulator.Now, framework.Info.Name);
+        // The ends of a stream and of its process are one stop.
+        var sequence = IsStopped(framework) ? Last?.Sequence : null;
+        Last = new(sequence ?? entry, simulator.Now, framework.Info.Name);
         _stoppedId = framework.Id;
+        _stoppedAt = simulator.Observers.RealTime.Now;
         Reason = FollowsFailureAtOnce() ? StopReason.Crash : reason;
         foreach (var story in Reason == StopReason.User ? Stories.Drafts : [])
         {

@@ -18,7 +18,8 @@ internal sealed class StoryStops
 
         var stops = simulator.Observers.ManualStops;
         var isDown = head.Moment is not null && !simulator.Observers.Scheduler.HasSubscriber;
-        var isOfUser = head.Moment is { WasAway: true } || stops.Reason == StopReason.User;
+        var isOfUser = stops.Reason == StopReason.User
+            || (head.Moment is { WasAway: true } && stops.Reason != StopReason.Reconnect);
         if (isOfUser && stops.Last is { } earlier && (isDown || earlier.Return is not null))
         {
             _steps.Add(earlier);
