@@ -713,7 +713,8 @@ internal sealed class Judge
             .ToHashSet();
         var named = Framework.Succession.Ended
             .Where(task => names.Contains(task.Id.Value) || names.Contains(task.Info.Name));
-        var services = Lack > 0 ? Framework.Succession.Open.Where(IsService) : [];
+        var lacksService = Lack > 0 || Steady?.HasOtherTasks(_tasks) is true;
+        var services = lacksService ? Framework.Succession.Open.Where(IsService) : [];
         return named.Union(services).Where(task => task.OverAt >= _excuses.SteadyAt);
     }
 

@@ -186,6 +186,10 @@ internal sealed class WorkComparison
     public void NoteGrowth(bool isAmidFailure) =>
         HasGrownAtFailure = Growth is not null && (HasGrownAtFailure || isAmidFailure);
 
+    /// <summary>Whether tasks of one app, running or starting, make up for those of another.
+    /// </summary>
+    public bool HasOtherTasks(TaskSurvey tasks) => DescribeOtherTasks(tasks) is not null;
+
     /// <summary>Records that the framework is steady now, so that tasks that ended earlier no
     /// longer count as lost.</summary>
     public void OnSteady() => _steadyAt = _simulator.Now;
