@@ -317,7 +317,7 @@ internal sealed class WorkComparison
         var returned = TaskSuccession.FindReturnedCopy(tasks.Services);
         var hasSurplus = tasks.Running > Replicas;
         var mayGrow = returned is [] && (MayGrow || followsAgents);
-        HasKeptCopy = hasSurplus && returned is not []
+        HasKeptCopy = returned is not []
             && tasks.Running - AppCounts.CountDeployed(Services, tasks.Services) > Replicas;
         var hasMore = hasSurplus && !mayGrow;
         var hasTooMany = hasMore && (IsStated || ForbidsMore || HasKeptCopy);
