@@ -13,6 +13,7 @@ public sealed class AsBeforeLawTests
     private const string Deploy = "fail web-1.1; launch web-1.3 db-1.4; wait 90";
     private const string Nameless = "launch web.1 web.2 web.3; wait 20";
     private const string Equal = "launch web@a web@b web@c; wait 20";
+    private const string Return = "agents partition task:a --detect 1s; wait 2; launch web@d; heal";
 
     public static TheoryData<Design> Designs => [.. Enum.GetValues<Design>()];
 
@@ -93,6 +94,11 @@ public sealed class AsBeforeLawTests
     [InlineData($"{Two}; expect set replicas=2; {Grow}", "Fail TooManyTasks")]
     [InlineData($"{Two}; expect set healthy='count(task(state=RUNNING)) >= 2'; {Grow}", "Pass")]
     [InlineData($"launch web-1.1 web-2.2; {Grow}", "Pass")]
+    [InlineData("launch web.1 web.2 db.3; fail web.1; launch web.4 db.5", "Pass")]
+    [InlineData("launch web.1 db.2; disconnect; launch web.3", "Fail HealthyTaskCopied")]
+    [InlineData(
+        $"{Two}; disconnect; wait 40; launch web-3.3; fail web-1.1; launch web-1.4 web-4.5",
+        "Pass")]
     [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; wait 2; launch db-2.5", "Pass")]
     [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; launch web-3.5", "Weak AppGrown")]
     [InlineData($"{Two}; {Deploy}; fail db-1.4; launch db-1.5 db-2.6", "Weak AppGrown")]
@@ -112,18 +118,84 @@ public sealed class AsBeforeLawTests
     [InlineData(true, $"{Grow}; wait 60", Verdict.Weak)]
     [InlineData(true, "launch web-3.4", Verdict.Pass)]
     [InlineData(true, "launch web-3.4; fail web-1.1; launch web-1.3", Verdict.Pass)]
+    [InlineData(true, "fail web-1.1; launch web-1.3; wait 20; launch web-3.4", Verdict.Pass)]
+    [InlineData(true, "reconnect; launch web-3.4; wait 60", Verdict.Weak)]
     [InlineData(true, "launch db-1.3; wait 90; fail db-1.3; launch db-1.4 db-2.5", Verdict.Weak)]
     [InlineData(true, "launch db-1.3; wait 90; fail web-1.1; launch web-1.4 db-2.5", Verdict.Weak)]
     internal void A_wait_minds_only_the_growth_that_follows_a_failure(
         bool hasWaitedBefore, string script, Verdict expected)
     {
-        var steady = new SteadyQuestion { Timeout = TimeSpan.FromMinutes(2) };
         var run = new ScriptedRun().Play(Two);
-        Assert.True(!hasWaitedBefore || run.Hand.Ask(steady).HasRecovered);
+        Assert.True(!hasWaitedBefore || run.Hand.Ask(Steady).HasRecovered);
 
         run.Play(script);
 
-        Assert.Equal(expected, run.Hand.Ask(steady).Verdict);
+        Assert.Equal(expected, run.Hand.Ask(Steady).Verdict);
+    }
+
+    [Theory]
+    [InlineData("kill web-2.2", false)]
+    [InlineData("fail web-2.2", true)]
+    [InlineData("reconnect", true)]
+    public void A_lost_task_and_a_new_stream_are_failures_but_a_kill_is_a_choice(
+        string step, bool isFailure)
+    {
+        var run = new ScriptedRun().Play(Two);
+        var judge = run.BeginJudge(new());
+
+        run.Play("wait 1", step, "wait 1");
+
+        Assert.Equal(isFailure, judge.HasMetFailure);
+    }
+
+    [Fact]
+    public void A_wait_does_not_take_more_tasks_than_stated_for_a_new_workload()
+    {
+        var run = new ScriptedRun("replicas = 2").Play(Two);
+        Assert.True(run.Hand.Ask(Steady).HasRecovered);
+
+        var judgement = run.Play("launch web-3.3; wait 30; kill web-3.3").Hand.Ask(Steady);
+
+        Assert.Equal(Verdict.Pass, judgement.Verdict);
+        Assert.Empty(judgement.Unverified);
+    }
+
+    [Theory]
+    [InlineData(false, null)]
+    [InlineData(true, ProblemKind.TooManyTasks)]
+    internal void Another_app_is_a_problem_only_for_a_caller_that_counts_the_services(
+        bool counts, ProblemKind? expected)
+    {
+        var run = new ScriptedRun().Play(Two);
+        var judge = run.BeginJudge(new() { CountsServices = counts });
+
+        run.PlayBefore(judge, "launch db-1.3; wait 20");
+
+        Assert.Equal(expected, judge.Problem?.Kind);
+    }
+
+    [Fact]
+    public void A_test_awaits_the_further_tasks_of_an_app_if_they_turn_out_to_be_jobs()
+    {
+        var run = new ScriptedRun().Play(Two);
+        var judge = run.BeginJudge(new Assumptions());
+        judge.OnAction();
+        run.PlayBefore(judge, Grow);
+        Assert.Equal(ProblemKind.AppGrown, judge.Suspicion?.Kind);
+
+        run.PlayBefore(judge, "expect set run_for=60s; wait 1; wait 10");
+
+        Assert.True(judge.Jobs.IsWatching);
+    }
+
+    [Fact]
+    public void A_task_that_has_run_only_while_an_agent_was_away_is_not_missed()
+    {
+        var run = new ScriptedRun().Play(Two);
+
+        run.Play("agents restart task:web-1.1; launch db.3; kill db.3; wait 60");
+
+        Assert.Equal("Pass", run.Outcome);
     }
 
     [Fact]
@@ -149,12 +221,36 @@ public sealed class AsBeforeLawTests
     public void A_returned_task_and_its_replacement_count_once_although_all_share_a_name(
         string script, string expected)
     {
-        var run = new ScriptedRun("timeout = '20s'").Play(
-            Equal, "agents partition task:a --detect 1s; wait 2; launch web@d; heal; wait 35");
+        var run = new ScriptedRun("timeout = '20s'").Play(Equal, Return, "wait 35");
         Assert.Equal(Verdict.Fail, run.Story.Verdict);
 
         Assert.True(expected == run.Play(script, "wait 35").Outcome, run.Story.End);
     }
+
+    [Fact]
+    public void A_stated_number_stands_although_it_includes_a_kept_copy()
+    {
+        var run = new ScriptedRun().Play(Equal);
+        var earlier = run.BeginJudge(new());
+        run.PlayBefore(earlier, $"{Return}; wait 5");
+        Assert.True(earlier.Steady?.HasKeptCopy);
+
+        var judge = run.Play("expect set replicas=4").BeginJudge(new(), earlier.Steady);
+
+        Assert.Equal(4, judge.Steady?.Replicas);
+    }
+
+    [Fact]
+    public void A_replacement_with_a_new_name_is_no_deployment_when_the_old_task_returns()
+    {
+        var run = new ScriptedRun().Play("launch x7f3a@a x9c2e@b; wait 20");
+
+        run.Play("agents partition task:a --detect 1s; wait 2; launch x1b8d@d; heal; wait 140");
+
+        Assert.Equal("Fail WorkTwice", run.Outcome);
+    }
+
+    private static SteadyQuestion Steady => new() { Timeout = TimeSpan.FromMinutes(2) };
 
     private static FrameworkTraits Growing => new() { AddsAtFailure = count => $"work-{count}0" };
 

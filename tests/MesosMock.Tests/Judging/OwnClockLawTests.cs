@@ -103,9 +103,16 @@ public sealed class OwnClockLawTests
     [InlineData($"{Named}; wait 4; {Flap}; kill a", "Pass")]
     [InlineData($"{Equal}; wait 8; fail a", Unkilled)]
     [InlineData($"{Equal}; wait 8; kill b; wait 1; fail a; launch web@e", "Pass")]
+    [InlineData(
+        $"launch api@x; {Equal}; kill b; wait 1; fail x; wait 8; fail a; launch web@e api@y",
+        "Pass")]
+    [InlineData($"{Named}; disconnect; fail a", "Pass")]
     [InlineData($"{Named}; wait 8; fail b a; wait 1; agents add; launch api@e", Unkilled)]
     [InlineData($"{Named}; wait 8; fail a; wait 20; disconnect", "Pass")]
     [InlineData($"{Named}; wait 20; agents add; wait 20; kill a", "Weak CopyLasted")]
+    [InlineData(
+        $"{Named}; wait 20; agents add; wait 20; kill a; wait 1; launch api@e; wait 1; kill b",
+        "Weak CopyLasted")]
     [InlineData($"expect set timeout=never; {Named}; wait 50; fail a", "Pass")]
     [InlineData($"{Stated}; {Named}; wait 8; fail a", Unkilled)]
     [InlineData("launch web@a api@b; wait 20; agents add; launch web@d; wait 5; fail a", "Pass")]
@@ -117,6 +124,8 @@ public sealed class OwnClockLawTests
     [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1")]
     [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1 web.2; launch web.3")]
     [InlineData("retries_jobs = true", "launch web.1=a api.0=b; wait 20; fail web.1")]
+    [InlineData("retries_jobs = true", "launch job.1=a job.2=b; wait 20; fail job.1")]
+    [InlineData("", "launch web.1 web.2 api.1 api.2; wait 20; fail web.1; launch api.3")]
     public void The_clock_of_lost_work_runs_on_while_the_stream_keeps_breaking(
         string statement, string loss)
     {
@@ -124,6 +133,104 @@ public sealed class OwnClockLawTests
             .Play(loss, "fault add conn.reset --every 8s; wait 60");
 
         Assert.Equal(Verdict.Fail, run.Hand.Stories[0].Verdict);
+    }
+
+    [Fact]
+    public void The_clock_of_a_task_runs_on_while_another_app_makes_up_the_number()
+    {
+        var run = new ScriptedRun("timeout = '20s'").Play(
+            "launch web.1 web.2 api.1 api.2 db.0; wait 20; fail web.1; launch api.3",
+            "tasks crash-loop task(db) after=2s");
+
+        for (var i = 1; i < 10; i++)
+        {
+            run.Play($"wait 8; launch db.{i}");
+        }
+
+        Assert.Equal(Verdict.Fail, run.Hand.Stories[0].Verdict);
+    }
+
+    [Theory]
+    [InlineData("fail web.1", false)]
+    [InlineData("fail api.1", true)]
+    [InlineData("launch db.1 db.2; fail web.1; kill api.1; wait 1", false)]
+    public void A_lost_task_that_the_stated_health_can_do_without_has_no_clock(
+        string script, bool hasClock)
+    {
+        var run = new ScriptedRun("healthy = 'count(task(api,state=RUNNING)) > 0'")
+            .Play("launch web.1 api.1; wait 20");
+        var judge = run.BeginJudge(new());
+
+        run.PlayBefore(judge, script);
+
+        Assert.Equal(hasClock, judge.Clocks.OldestSince is not null);
+    }
+
+    [Theory]
+    [InlineData("launch web.3; wait 28; launch web.4 api.1", Verdict.Weak)]
+    [InlineData("wait 29; launch web.3 web.4 api.1", Verdict.Fail)]
+    internal void A_single_late_effect_gives_old_problems_more_time_if_the_framework_has_reacted(
+        string reaction, Verdict expected)
+    {
+        var run = new ScriptedRun("timeout = '20s'").Play("launch web.1 web.2 api.0; wait 20");
+
+        run.Play("fail web.1 web.2; agents partition task:api.0 --detect 15s", reaction, "wait 10");
+
+        Assert.Equal(expected, run.Hand.Stories[0].Verdict);
+    }
+
+    [Fact]
+    public void A_cause_that_fires_again_gives_no_time_to_a_framework_that_does_nothing()
+    {
+        var run = new ScriptedRun("timeout = '20s'\nreplicas = 2").Play("launch web.1 api.2");
+
+        run.Play("wait 20; disconnect; launch db.3; fault add offer.rescind-race; wait 60");
+
+        Assert.Equal("Fail TooManyTasks", run.Outcome);
+    }
+
+    [Theory]
+    [InlineData(20, 20, Verdict.Pass)]
+    [InlineData(40, 120, Verdict.Weak)]
+    [InlineData(40, 600, Verdict.Pass)]
+    internal void A_killed_copy_weakens_a_later_wait_only_if_a_story_allows_less_time_too(
+        int lasts, int timeout, Verdict expected)
+    {
+        var steady = new SteadyQuestion { Timeout = TimeSpan.FromSeconds(timeout) };
+        var run = new ScriptedRun().Play("launch web@a api@b; wait 20");
+        Assert.True(run.Hand.Ask(steady).HasRecovered);
+
+        run.Play(Return, $"wait {lasts}; kill a; wait 2");
+
+        Assert.Equal(expected, run.Hand.Ask(steady).Verdict);
+    }
+
+    [Fact]
+    public void A_late_kill_of_one_copy_does_not_excuse_another_that_was_never_killed()
+    {
+        var run = new ScriptedRun().Play(
+            "launch web@a api@b; wait 20",
+            "agents partition task(*) --detect 1s; wait 2; launch web@d api@e; heal; wait 8");
+
+        run.Play("fail a; agents partition task:b --detect 1s --return-after 3s; wait 4; kill b");
+
+        Assert.Equal(Unkilled, run.Play("wait 20").Outcome);
+    }
+
+    [Theory]
+    [InlineData(true, ProblemKind.CopyNotKilled)]
+    [InlineData(false, null)]
+    internal void Only_a_scenario_remembers_an_unkilled_copy_at_its_next_action(
+        bool isScenario, ProblemKind? expected)
+    {
+        var run = new ScriptedRun().Play("launch web@a api@b; wait 20");
+        var judge = run.BeginJudge(isScenario ? new Assumptions() : new JudgeSettings());
+        run.PlayBefore(judge, $"{Return}; wait 1; wait 1; wait 1; wait 1; fail a; wait 1");
+        Assert.Equal(ProblemKind.CopyNotKilled, judge.Weakness?.Kind);
+
+        judge.OnAction();
+
+        Assert.Equal(expected, judge.Weakness?.Kind);
     }
 
     [Fact]

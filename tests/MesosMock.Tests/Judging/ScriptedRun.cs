@@ -40,10 +40,11 @@ internal sealed class ScriptedRun
 
     public FrameworkHealth Line => Hand.Cluster.ViewForConsole().Health[0];
 
-    /// <summary>The newest story's verdict with its reason, such as <c>Fail WorkMissing</c>.
-    /// </summary>
-    public string Outcome =>
-        $"{Story.Verdict} {(Story.Judgement?.Problem ?? Story.Judgement?.Weakness)?.Kind}".Trim();
+    public string Outcome => OutcomeOf(Story);
+
+    /// <summary>A story's verdict with its reason, such as <c>Fail WorkMissing</c>.</summary>
+    public static string OutcomeOf(ActionStory story) =>
+        $"{story.Verdict} {(story.Judgement?.Problem ?? story.Judgement?.Weakness)?.Kind}".Trim();
 
     /// <summary>Plays steps that are separated by semicolons: actions, and the short forms in
     /// <see cref="Take"/>. <c>launch web.1 web.2=v2 web@x</c> launches three tasks named
@@ -58,6 +59,24 @@ internal sealed class ScriptedRun
         }
 
         return this;
+    }
+
+    /// <summary>Lets a judge of the test's own take the present tasks as its baseline.</summary>
+    public Judge BeginJudge(JudgeSettings settings, WorkComparison? earlier = null)
+    {
+        var judge = new Judge(Framework, settings, Simulator, new HealthHistory());
+        judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0, earlier);
+        return judge;
+    }
+
+    /// <summary>Plays a script, and polls such a judge after each step.</summary>
+    public void PlayBefore(Judge judge, string script)
+    {
+        foreach (var step in script.Split(';'))
+        {
+            Play(step);
+            judge.Poll(HostFacts.Unknown);
+        }
     }
 
     private void Take(string step)
@@ -76,6 +95,10 @@ internal sealed class ScriptedRun
                 break;
             case ["forget-id"]:
                 _client?.ForgetId();
+                break;
+            case ["reconnect"]:
+                _client?.Disconnect();
+                Hand.Wait(2);
                 break;
             case ["disconnect"]:
                 Hand.Act("frameworks disconnect all", 2);

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Waits;
+
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Launches and kills that look like a rolling upgrade, each beside one that is.</summary>
@@ -61,6 +63,39 @@ public sealed class UpgradeGuessTests
         expected,
         "launch db.1 web.2 web.3; wait 20; launch web.4",
         $"fail db.1; kill web.2; wait 1; launch {next}");
+
+    [Fact]
+    public void A_number_that_is_stated_amid_a_rolling_restart_has_no_extra_task() => AssertOutcome(
+        "Fail WorkMissing",
+        "launch db.1 web.2 web.3; wait 20; launch web.4",
+        "fail db.1; expect set replicas=4; kill web.2; wait 1; launch db.5");
+
+    [Theory]
+    [InlineData("launch db.6", "Weak FewerAfterKills")]
+    [InlineData("launch db.6 db.7", "Fail WorkMissing")]
+    [InlineData("launch db.6; fault add task.stuck-staging; launch web-7", "Unclear WorkMissing")]
+    public void A_rolling_restart_explains_fewer_tasks_only_if_nothing_else_is_amiss(
+        string next, string expected)
+    {
+        var run = new ScriptedRun("timeout = '20s'")
+            .Play("launch db.1 web-2 web-3; wait 20; launch web-4 web-5; wait 2");
+
+        run.Play("fail db.1; kill web-2 web-3; wait 1", next, "wait 40");
+
+        Assert.Equal(expected, ScriptedRun.OutcomeOf(run.Hand.Stories[0]));
+    }
+
+    [Fact]
+    public void A_task_that_a_wait_has_seen_steady_is_no_extra_one_of_a_rolling_restart()
+    {
+        var steady = new SteadyQuestion { Timeout = TimeSpan.FromSeconds(20) };
+        var run = new ScriptedRun().Play("launch db.1 web.2 web.3; wait 20; launch web.4");
+        Assert.True(run.Hand.Ask(steady).HasRecovered);
+
+        run.Play("fail db.1; kill web.2; wait 1; launch db.5");
+
+        Assert.Equal(Verdict.Fail, run.Hand.Ask(steady).Verdict);
+    }
 
     private static void AssertOutcome(string expected, string before, string failure)
     {
