@@ -135,6 +135,18 @@ public sealed class OwnClockLawTests
         Assert.Equal(Verdict.Fail, run.Hand.Stories[0].Verdict);
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("wait 9; kill db.3; wait 9; launch db.4; wait 9; kill db.4", false)]
+    public void A_surplus_has_its_own_clock(string rest, bool fails)
+    {
+        var run = new ScriptedRun("timeout = '20s'\nreplaces_healthy_tasks = true").Play(
+            "launch web-1.1 web-2.2; wait 20; expect set replicas=2; disconnect; launch db.3",
+            $"fault add conn.reset --every 8s; {rest}; wait 60");
+
+        Assert.Equal(fails, run.Hand.Stories[0].Verdict == Verdict.Fail);
+    }
+
     [Fact]
     public void The_clock_of_a_task_runs_on_while_another_app_makes_up_the_number()
     {

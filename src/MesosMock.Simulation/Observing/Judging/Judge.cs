@@ -697,6 +697,7 @@ internal sealed class Judge
         if (isPresent)
         {
             Clocks.FollowMissing(FindMissing(), Now);
+            Clocks.FollowSurplus(_workProblem is { Kind: ProblemKind.TooManyTasks }, Now);
         }
     }
 

@@ -2,9 +2,9 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Times each lost task and each copy on its own. Under a ratio the framework's problem
-/// changes every few seconds, which must hide neither that <c>web-1</c> has been down for minutes,
-/// nor that <c>web-2</c> ran twice until the ratio happened to end one copy.</summary>
+/// <summary>Times each lost task, each copy and a surplus on its own. Under a ratio the framework's
+/// problem changes every few seconds, which must hide neither that <c>web-1</c> has been down for
+/// minutes, nor that <c>web-2</c> ran twice until the ratio happened to end one copy.</summary>
 internal sealed class ProblemClocks
 {
     // Even a framework that kills a copy at once needs a moment for that.
@@ -14,6 +14,7 @@ internal sealed class ProblemClocks
     private readonly LinkedDictionary<ClusterTask, Copies> _copies = new();
     private Dictionary<ClusterTask, TimeSpan> _missingSince = [];
     private List<Copies> _running = [];
+    private TimeSpan? _surplusSince;
     private bool _couldKill;
     private Problem? _longest;
     private (ClusterTask Returned, Problem Problem)? _unkilled;
@@ -21,7 +22,9 @@ internal sealed class ProblemClocks
     /// <summary>When the oldest of the present problems began; null without one.</summary>
     public TimeSpan? OldestSince => _missingSince.Values
         .Concat(_running.Select(copies => copies.Since))
-        .Min(since => (TimeSpan?)since);
+        .Select(since => (TimeSpan?)since)
+        .Append(_surplusSince)
+        .Min();
 
     /// <summary>A returned task that its framework has left running, until a failure ended that
     /// task or its replacement; null for none.</summary>
@@ -45,6 +48,9 @@ internal sealed class ProblemClocks
 
     public void FollowMissing(IEnumerable<ClusterTask> missing, TimeSpan now) => _missingSince =
         missing.ToDictionary(task => task, task => _missingSince.GetValueOrDefault(task, now));
+
+    public void FollowSurplus(bool hasTooMany, TimeSpan now) =>
+        _surplusSince = hasTooMany ? _surplusSince ?? now : null;
 
     /// <param name="groups">The tasks of each piece of work that runs more than once.</param>
     /// <param name="now">The time of this poll.</param>
