@@ -44,12 +44,13 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
                 EarlierTimeout = EarlierTimeout,
             };
 
-    /// <summary>The same changes for a test, which has the default in place of <c>never</c>.
-    /// </summary>
+    /// <summary>The same changes for a test, which has the default of a story in place of
+    /// <c>never</c> and <c>auto</c>. That of a scenario is shorter.</summary>
     public ExpectationChanges WithTimeLimit(TimeSpan usual) => this with
     {
         Values = ImmutableArray.CreateRange(Values, pair =>
-            pair is { Key: FrameworkDesign.TimeoutKey, Value: FrameworkDesign.Never }
+            pair.Key == FrameworkDesign.TimeoutKey
+            && pair.Value is FrameworkDesign.Never or FrameworkDesign.Unstated
                 ? KeyValuePair.Create(pair.Key, DurationText.Format(usual))
                 : pair),
     };

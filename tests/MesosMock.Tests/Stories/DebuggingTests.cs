@@ -158,6 +158,26 @@ public sealed class DebuggingTests
     }
 
     [Fact]
+    public async Task The_next_replay_has_the_storys_limit_after_the_limits_were_off_and_on()
+    {
+        var run = new HandRun();
+        run.Act(Fail, 20);
+        var export = run.Export();
+        var replay = new ManualReplay(export, new(Bug.IgnoresFailed));
+        await replay.PlayAsync();
+        var cluster = replay.Runner.Cluster;
+        cluster.Simulator.Observers.Scheduler.PlayedByHand = new("story", export);
+        cluster.Apply(new Command.Act("expect set timeout=never"));
+        cluster.Apply(new Command.Act("expect set timeout=auto"));
+
+        var request = new FreshClusterRequest();
+        Assert.Null(request.Replay(cluster.View, replay.Runner.Journal, story: null));
+
+        var next = LiveReplay.Read((await request.Asked)!).Scenario!;
+        Assert.Equal(TimeSpan.FromMinutes(2), next.Server.Cluster.Design.Timeout);
+    }
+
+    [Fact]
     public void Dropping_a_held_message_is_tracked_and_an_export_says_it_is_left_out()
     {
         var run = new HandRun();
