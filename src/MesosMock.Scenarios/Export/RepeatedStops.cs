@@ -59,17 +59,23 @@ internal static class RepeatedStops
 
     /// <summary>An export awaits the end of a lasting problem before it restarts, and so misses a
     /// bug that needs the restart amid the recovery. That is right only if the restart has ended
-    /// the problem, and the framework has had the time to end it before.</summary>
+    /// the problem. A framework that stood in a debugger has not shown that it can end it.
+    /// </summary>
     private static LastingProblem? FindMended(ActionStory story, ManualStop stop, ClusterView view)
     {
-        var hasOutlasted = story.Judgement?.Problem is { EndsByItself: false, IsFinal: false };
-        if (stop.Unmended is not { } problem || hasOutlasted)
+        if (stop.Unmended is not { } problem)
         {
             return null;
         }
 
-        var stood = DebuggerStop.Sum(view.DebuggerStops, stop.Time + problem.From, stop.Time);
-        return problem with { Length = problem.Length - stood };
+        if (DebuggerStop.Sum(view.DebuggerStops, stop.Time + problem.From, stop.Time).Ticks > 0)
+        {
+            var lasting = LastingProblem.LengthMin * view.Clock.Speed;
+            return problem with { Length = Durations.Max(problem.Length, lasting) };
+        }
+
+        var hasOutlasted = story.Judgement?.Problem is { EndsByItself: false, IsFinal: false };
+        return hasOutlasted ? null : problem;
     }
 
     /// <summary>A restart that was over before the failure matters only as the possible cause of a

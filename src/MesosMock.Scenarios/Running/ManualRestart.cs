@@ -79,8 +79,7 @@ internal sealed class ManualRestart(ScenarioRun run)
     public Task<LineOutcome> AskAsync(Step step)
     {
         // The user may have stopped it during the countdown, but a crash is no answer.
-        var isEarly = Stops is { Last.Return: null, Reason: StopReason.User };
-        _earlierStop = (isEarly ? null : Stops.Last?.Sequence, Stops.Reason);
+        _earlierStop = (Stops.IsStoppedByUser ? null : Stops.Last?.Sequence, Stops.Reason);
         _down = NeedsDowntime(step) ? step.Down : TimeSpan.Zero;
         _momentAsked = Moment;
         _stopped = new();

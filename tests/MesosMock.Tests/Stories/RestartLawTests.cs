@@ -181,15 +181,49 @@ public sealed class RestartLawTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void A_restart_amid_a_recovery_is_not_put_off_until_its_end(bool isInDebugger)
+    [InlineData(Bug.None)]
+    [InlineData(Bug.ForgetsItsId)]
+    public async Task A_restart_from_a_breakpoint_hides_neither_the_bug_nor_its_fix(Bug bug)
     {
-        var traits = isInDebugger ? new() : BrokenByRestart(new());
-        var run = new HandRun(traits with { Backoff = _ => 25 }, Options);
+        var mended = Visible with { Bug = bug };
+        var buggy = MendedByRestart() with { Bug = bug, IsProcessVisible = true };
+        var run = new HandRun(buggy, Options);
         run.Act(Fail, 0);
-        run.Runner.StopInDebugger(isInDebugger ? 19 : 0);
-        run.Wait(isInDebugger ? 1 : 20);
+        run.Runner.StopInDebugger(9);
+        Stop(run, down: 2, then: 30);
+
+        var export = run.Export();
+
+        Assert.True((await HandRun.PlayAsync(export, buggy)).Verdict == Verdict.Fail, export);
+        Assert.True((await HandRun.PlayAsync(export, mended)).Verdict == Verdict.Pass, export);
+    }
+
+    [Fact]
+    public void A_crash_and_a_new_start_without_the_id_are_no_step()
+    {
+        var run = Play(Visible with { Bug = Bug.ForgetsItsId }, $"{Fail};stop;1;start;20");
+
+        Assert.DoesNotContain(Restart, run.Export());
+    }
+
+    [Fact]
+    public void A_stop_takes_no_pass_away_from_a_framework_of_jobs()
+    {
+        var run = new HandRun(new(Bug.None, Purpose.Queue), Options);
+        run.Act("expect set run_for=8s", 30);
+        Assert.Equal(Verdict.Pass, run.Act(Disconnect, 40).Verdict);
+        run.AwaitRunningTask();
+
+        run.Runner.Stop(isPause: false);
+
+        Assert.Equal(Verdict.Pass, run.Wait(10).Verdict);
+    }
+
+    [Fact]
+    public void A_restart_amid_a_recovery_is_not_put_off_until_its_end()
+    {
+        var run = new HandRun(BrokenByRestart(new()) with { Backoff = _ => 25 }, Options);
+        run.Act(Fail, 20);
         Stop(run, down: 2, then: 30);
 
         var export = run.Export();
@@ -368,11 +402,11 @@ public sealed class RestartLawTests
     [InlineData($"close;20;{Fail};1;stop;1;start;20", 1)]
     [InlineData($"{Failover};3;stop;1;start;60", 1)]
     [InlineData($"{Failover};3;stop;start;60", 1)]
-    [InlineData($"{Failover};stop;1;start;60", 0)]
+    [InlineData($"{Failover};stop;1;start;60", 1)]
     [InlineData($"{Failover};60", 0)]
     [InlineData($"{Twice};{Fail};2;stop;1;start;20", 1)]
     [InlineData($"{Twice};{Fail};2;close;1;stop;1;start;20", 1)]
-    [InlineData($"{Fail};stop;1;{FailFirst};1;start;20", 0)]
+    [InlineData($"{Fail};stop;1;{FailFirst};1;start;20", 1)]
     [InlineData("frameworks remove all;2;stop;1;start;20", 0)]
     [InlineData($"{Fail};close;3;stop;1;start;20", 1)]
     [InlineData($"{Fail};1;second;20", 1)]

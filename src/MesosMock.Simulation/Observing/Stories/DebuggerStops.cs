@@ -28,6 +28,8 @@ internal sealed class DebuggerStops(Simulator simulator, Judges judges)
     /// <summary>The oldest first. A list is never changed, so snapshots share it.</summary>
     public IReadOnlyList<DebuggerStop> All { get; private set; } = [];
 
+    public bool IsStanding => _present is not null;
+
     public void Update()
     {
         var observers = simulator.Observers;

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Follows a framework's jobs after they seemed to recover, since a second run may end
 /// much later. The last story then says so, or is opened again.</summary>
-internal sealed class LateHarm(Judges judges)
+internal sealed class LateHarm(Judges judges, Simulator simulator)
 {
     private StoryDraft? _last;
     private FrameworkId? _framework;
@@ -40,7 +40,9 @@ internal sealed class LateHarm(Judges judges)
         var known = story.End.Weakness is null ? Verdict.Pass : Verdict.Weak;
         return judges.All.Any(judge => HasGivenUp(judge) || HasHarmedJob(judge)) ? story : null;
 
-        static bool HasGivenUp(Judge judge) => !judge.Framework.IsConnected && judge.HasWorkUndone;
+        // Its user may stop a framework that has passed.
+        bool HasGivenUp(Judge judge) => !judge.Framework.IsConnected && judge.HasWorkUndone
+            && !(known == Verdict.Pass && simulator.Observers.ManualStops.IsStoppedByUser);
 
         bool HasHarmedJob(Judge judge) => story.End.Judgement.HasRecovered
             && Verdicts.RankOf(judge.Jobs.JudgeNow(endedAt)) > Verdicts.RankOf(known);

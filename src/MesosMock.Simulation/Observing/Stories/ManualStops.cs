@@ -40,6 +40,9 @@ internal enum StopReason
 
     /// <summary>The same process has subscribed again, with its id.</summary>
     Reconnect,
+
+    /// <summary>It looked like a crash, and another process has gone on with its id.</summary>
+    RestartAfterCrash,
 }
 
 /// <summary>Tells the stories when the user stops the tested framework, and starts it again. The
@@ -58,6 +61,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
 
     // The process of the newest SUBSCRIBE, until it ends.
     private (ClientProcess Process, Framework Framework)? _running;
+    private bool _hasProcessEnded;
     private TimeSpan _nextPollAt;
 
     /// <summary>The newest end of a stream or a process; null for none.</summary>
@@ -68,6 +72,8 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
 
     /// <summary>Whether the mock sees the framework's process, and that runs.</summary>
     public bool IsProcessRunning => _running is not null;
+
+    public bool IsStoppedByUser => Last is { Return: null } && Reason == StopReason.User;
 
     private StoryRecorder Stories => simulator.Observers.Stories;
 
@@ -108,6 +114,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         }
 
         _running = null;
+        _hasProcessEnded = true;
 
         // A process that has long outlived its stream has not crashed with it.
         var endsWithStream = simulator.Observers.RealTime.Now - _stoppedAt < Steadiness.ExitTime;
@@ -148,12 +155,20 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         {
             var back = new ManualReturn(entry, simulator.Now, framework.Id == _stoppedId);
             var isSameProcess = before is not null && before == subscribe.Process?.Id;
-            End(stop with { Return = back }, isReconnect: isSameProcess && back.HasSameId);
+            Reason = Reason switch
+            {
+                _ when back.HasSameId && isSameProcess => StopReason.Reconnect,
+                StopReason.Crash when back.HasSameId && _hasProcessEnded =>
+                    StopReason.RestartAfterCrash,
+                _ => Reason,
+            };
+            End(stop with { Return = back });
         }
 
         if (Follows(framework.Info.Name))
         {
             _running = subscribe.Process is { } process ? (process, framework) : null;
+            _hasProcessEnded = false;
         }
     }
 
@@ -174,10 +189,9 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         }
     }
 
-    private void End(ManualStop stop, bool isReconnect)
+    private void End(ManualStop stop)
     {
         Last = stop;
-        Reason = isReconnect ? StopReason.Reconnect : Reason;
         foreach (var story in Stories.Drafts)
         {
             story.OnReturn(stop);

@@ -17,7 +17,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private readonly List<ClusterTask> _launches = [];
     private readonly List<ClusterTask> _unheardOfRunningAction = [];
     private readonly FailureRate _rate = new();
-    private readonly LateHarm _lateHarm = new(judges);
+    private readonly LateHarm _lateHarm = new(judges, simulator);
 
     // The journal entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _entriesOfRunningAction;

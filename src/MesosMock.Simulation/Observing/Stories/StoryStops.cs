@@ -53,13 +53,15 @@ internal sealed class StoryStops
         var isLate = lasted >= _simulator.Observers.TimeLimits.OfStories.Prompt;
         _atStop = new(stop, isCause ? end.Problem : null, end.Weakness, story.HasFailed)
         {
-            CouldPass = !isLate && end.Weakness is null,
+            EndsDebugging = isLate || end.Weakness is not null
+                || (isCause && _simulator.Observers.DebuggerStops.IsStanding),
         };
     }
 
     public void OnReturn(ManualStop stop, StoryDraft story)
     {
-        if (_simulator.Observers.ManualStops.Reason == StopReason.Reconnect)
+        var reason = _simulator.Observers.ManualStops.Reason;
+        if (reason == StopReason.Reconnect)
         {
             _steps.RemoveAll(step => step.Sequence == stop.Sequence);
             return;
@@ -71,12 +73,17 @@ internal sealed class StoryStops
             return;
         }
 
+        if (reason == StopReason.RestartAfterCrash)
+        {
+            _atStop = new(stop, Problem: null, Weakness: null, story.HasFailed);
+        }
+
         if (_atStop is not { HadFailed: false } before || before.Stop.Sequence != stop.Sequence)
         {
             return;
         }
 
-        var startsOver = !before.CouldPass && stop.Return is { HasSameId: false };
+        var startsOver = before.EndsDebugging && stop.Return is { HasSameId: false };
         var isOpen = story.IsFollowed || story.Cause.IsRestAwaited() || story.KeepsFailing;
         var decidesVerdict = story.End.Judgement.Verdict == Verdict.Fail ? Cause is null : isOpen;
         if (decidesVerdict && !startsOver)
@@ -120,6 +127,8 @@ internal sealed class StoryStops
     private sealed record StoryAtStop(
         ManualStop Stop, Problem? Problem, Problem? Weakness, bool HadFailed)
     {
-        public bool CouldPass { get; init; }
+        /// <summary>Whether no pass was possible any more, or the framework stood in a debugger.
+        /// </summary>
+        public bool EndsDebugging { get; init; }
     }
 }
