@@ -64,7 +64,7 @@ public sealed class JobsReportTests
         var results = new RunResults();
         results.Update(new(default, [], [], LintView.Off) { Jobs = Jobs });
 
-        var html = Write(new ResultsPage(results).Write);
+        var html = Write(new ResultsPage(results).Prepare());
 
         Assert.Equal([$"{Line}; lost: <i>a and 29 more; twice: b"], results.Describe(listed: []));
         Assert.Contains(Line, html);

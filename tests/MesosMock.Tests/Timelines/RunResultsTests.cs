@@ -131,7 +131,7 @@ public sealed class RunResultsTests
         using var stream = new MemoryStream();
 
         page.Update(run.Cluster.ViewForConsole(), run.Journal, isLast: true);
-        page.Write(stream);
+        page.Prepare()(stream);
 
         var html = Encoding.UTF8.GetString(stream.ToArray());
         var text = WebUtility.HtmlDecode(html);

@@ -25,6 +25,8 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
     private long _writtenAt;
     private TimeSpan _pause;
     private bool _isPageStale;
+    private bool _hasUnwrittenFailure;
+    private Task _writing = Task.CompletedTask;
 
     public RunResults Results { get; } = new();
 
@@ -40,12 +42,14 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
     {
         while (!end.IsCompleted)
         {
-            await UpdateAsync(source, isLast: false);
+            await StartUpdateAsync(source, isLast: false);
+            await Task.WhenAny(_writing, end);
             await end.WaitAsync(Interval, time)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
-        await UpdateAsync(source, isLast: true);
+        // A fresh cluster must not wait for the file. Its first update writes that, or Finish does.
+        await StartUpdateAsync(source, isLast: true);
     }
 
     /// <summary>Writes the page for the last time. A pipe or a device gets only this one.</summary>
@@ -56,7 +60,8 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         List<string> lines = [.. Results.Describe(listed)];
         if (path is not null)
         {
-            Problem = UserFile.WriteReport(path, Page.Write);
+            _writing.Wait();
+            Problem = UserFile.WriteReport(path, Page.Prepare());
             lines.Add(Problem ?? SafeText.Of($"report: {path}"));
         }
 
@@ -71,6 +76,12 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
     /// <summary>Reads the results, and writes the page if that is due.</summary>
     public async Task UpdateAsync(ResultSource source, bool isLast)
     {
+        await StartUpdateAsync(source, isLast);
+        await _writing;
+    }
+
+    private async Task StartUpdateAsync(ResultSource source, bool isLast)
+    {
         if (await source.ReadAsync() is not { } cluster)
         {
             return;
@@ -79,7 +90,8 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         _isPageStale |= Results.Update(cluster);
         var hasNewFailure = Results.Current.Any(
             result => result.HasGoneWrong && result.Evidence?.Verdict != result.Verdict);
-        var isDue = _isPageStale && (hasNewFailure || time.GetElapsedTime(_writtenAt) >= _pause);
+        var isUrgent = hasNewFailure || _hasUnwrittenFailure;
+        var isDue = _isPageStale && (isUrgent || time.GetElapsedTime(_writtenAt) >= _pause);
         if (path is null || !(isDue || isLast))
         {
             return;
@@ -93,21 +105,25 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
             UpdatePage(view, source.Journal, isLast);
         }
 
-        // A fresh cluster must not wait for the file. Its first update writes that, or Finish does.
-        if (isLast)
+        if (isLast || !_writing.IsCompleted)
         {
-            _pause = hasNewFailure ? TimeSpan.Zero : _pause;
+            _hasUnwrittenFailure |= hasNewFailure;
             return;
         }
 
-        if (!UserFile.IsDevice(path))
-        {
-            Problem = UserFile.WriteReport(path, Page.Write);
-        }
-
         _isPageStale = false;
-        _writtenAt = time.GetTimestamp();
-        _pause = time.GetElapsedTime(start) * PausePerCost;
+        _hasUnwrittenFailure = false;
+        var write = Page.Prepare();
+        _writing = Task.Run(() =>
+        {
+            if (!UserFile.IsDevice(path))
+            {
+                Problem = UserFile.WriteReport(path, write);
+            }
+
+            _writtenAt = time.GetTimestamp();
+            _pause = time.GetElapsedTime(start) * PausePerCost;
+        });
     }
 
     private void UpdatePage(ClusterView view, IClusterJournal journal, bool isLast)

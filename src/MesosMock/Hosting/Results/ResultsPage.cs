@@ -77,7 +77,8 @@ internal sealed class ResultsPage(RunResults results)
         }
     }
 
-    public void Write(Stream stream)
+    /// <summary>Takes the page's present content, so that another thread can write it.</summary>
+    public Action<Stream> Prepare()
     {
         var lint = results.Lint;
         var findings = lint.Findings is [] ? "" : $"; lint: {lint.Summarize()}";
@@ -91,12 +92,10 @@ internal sealed class ResultsPage(RunResults results)
         {
             Jobs = [.. jobs],
         };
-        HtmlPage.Write(
-            stream,
-            "MesosMock: results of a run",
-            [results.Count() + findings, _facts, Caution],
-            [.. results.All.Select(SectionOf)],
-            run);
+        string[] notes = [results.Count() + findings, _facts, Caution];
+        HtmlSection[] sections = [.. results.All.Select(SectionOf)];
+        return stream =>
+            HtmlPage.Write(stream, "MesosMock: results of a run", notes, sections, run);
     }
 
     private static HtmlSection SectionOf(RunResult result)
