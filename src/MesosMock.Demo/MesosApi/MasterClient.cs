@@ -10,8 +10,8 @@ namespace MesosMock.Demo.MesosApi;
 internal sealed class MasterClient(HttpClient http, DemoOptions options)
 {
     private const string StreamHeader = "Mesos-Stream-Id";
-    private const string SchedulerPath = "/api/v1/scheduler";
-    private const string OperatorPath = "/api/v1";
+    private const string SchedulerPath = "api/v1/scheduler";
+    private const string OperatorPath = "api/v1";
 
     public MasterFinder Masters { get; } = new(options);
 
@@ -143,7 +143,7 @@ internal sealed class MasterClient(HttpClient http, DemoOptions options)
         using var timeout = new CancellationTokenSource(options.CallTimeout);
         try
         {
-            using var response = await http.GetAsync(new Uri(master, "/redirect"), timeout.Token)
+            using var response = await http.GetAsync(new Uri(master, "redirect"), timeout.Token)
                 .ConfigureAwait(false);
             return Masters.TargetOf(response);
         }

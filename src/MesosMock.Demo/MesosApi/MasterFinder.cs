@@ -86,7 +86,7 @@ internal sealed class MasterFinder(DemoOptions options)
         }
 
         var target = new UriBuilder(url) { Host = options.RedirectHost ?? url.Host };
-        return RootOf(target.Uri);
+        return new(target.Uri, "/");
     }
 
     // Mesos responds with 307. A proxy in front of it may use another redirect status, and the call
@@ -94,7 +94,13 @@ internal sealed class MasterFinder(DemoOptions options)
     private static bool IsRedirect(HttpResponseMessage response) =>
         (int)response.StatusCode is >= 301 and <= 308;
 
-    private static Uri RootOf(Uri url) => new(url, "/");
+    // A URL may begin with the prefix of a proxy, and may end with a path of the master.
+    private static Uri RootOf(Uri url)
+    {
+        var prefix = url.AbsolutePath.Split('/', StringSplitOptions.RemoveEmptyEntries)
+            .TakeWhile(name => name is not ("api" or "master" or "redirect" or "state"));
+        return new(url, $"/{string.Concat(prefix.Select(name => $"{name}/"))}");
+    }
 
     // Each search starts at a different master, so that a hanging master does not block every
     // search.
