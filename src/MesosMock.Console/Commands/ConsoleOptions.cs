@@ -41,6 +41,10 @@ internal sealed record ConsoleFacts
     /// closes.</summary>
     public bool IsRemote { get; init; }
 
+    /// <summary>The hosts by which a container or another computer reaches the mock: none if it
+    /// listens only on loopback, and null if that is not known.</summary>
+    public IReadOnlyList<string>? OuterHosts { get; init; }
+
     /// <summary>Whether a shell could continue the process after Ctrl-Z has stopped it.</summary>
     public bool CanSuspend { get; init; } = true;
 

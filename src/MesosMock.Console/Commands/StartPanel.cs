@@ -27,6 +27,11 @@ internal static class StartPanel
 
         yield return new TextLine().Add("Point your framework at ").Add(Tone.Accent, url).Finish();
         yield return ToneText.Of(Tone.Dim, $"  it subscribes at {url}/api/v1/scheduler");
+        if (DescribeOuterAccess(context.Facts.OuterHosts, url) is { } access)
+        {
+            yield return ToneText.Of(Tone.Dim, $"  from a container or another host: {access}");
+        }
+
         if (context.Sources.Demo is not null)
         {
             yield return new TextLine().Add("or press ").Add(Tone.Key, KeyOf(GlobalKeys.Demo))
@@ -81,4 +86,17 @@ internal static class StartPanel
         .TakeWhile(line => line.Source != OutputSource.Mock)
         .Reverse()
         .Select(line => line.Text);
+
+    /// <returns>Null if the URL says all that is known.</returns>
+    private static string? DescribeOuterAccess(IReadOnlyList<string>? hosts, string url)
+    {
+        if (hosts is null || !Uri.TryCreate(url, UriKind.Absolute, out var own) || !own.IsLoopback)
+        {
+            return null;
+        }
+
+        return hosts is []
+            ? "start the mock with --ip 0.0.0.0"
+            : string.Join(" or ", hosts.Select(host => $"{own.Scheme}://{host}:{own.Port}"));
+    }
 }

@@ -1,3 +1,4 @@
+using System.Net;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 
@@ -39,6 +40,17 @@ public sealed class ByHandConsoleTests : IDisposable
         Assert.Contains($"Point your framework at {Url}", screen);
         Assert.Contains($"{Url}/api/v1/scheduler", screen);
         Assert.Equal(line is not "", screen.Contains("pending", StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1", "start the mock with --ip 0.0.0.0")]
+    [InlineData("0.0.0.0", "http://(?!127)")]
+    public void The_panel_says_how_a_container_reaches_the_mock(string address, string advice)
+    {
+        var hosts = MesosMock.Server.Common.UrlHost.FromOutside(IPAddress.Parse(address));
+        _console.App.Context.Facts = new() { OuterHosts = hosts };
+
+        Assert.Matches($"from a container or another host: {advice}", Show(after: 1));
     }
 
     [Fact]

@@ -43,7 +43,11 @@ internal static class ConsoleSession
             return null;
         }
 
-        return Open(settings.Console, FactsOf(settings.Console, settings.Cluster.Seed), terminal);
+        var facts = FactsOf(settings.Console, settings.Cluster.Seed) with
+        {
+            OuterHosts = Server.Common.UrlHost.FromOutside(settings.Server.Address),
+        };
+        return Open(settings.Console, facts, terminal);
     }
 
     /// <summary>Opens a console on a terminal.</summary>
