@@ -28,7 +28,11 @@ internal sealed class PageGuard(HostCheck hosts, ControlAccess access, bool isJs
         if (isOtherSite || isOtherOrigin)
         {
             var page = origin.Count > 0 ? $"{origin}" : "other sites";
-            return $"web pages of {page} change nothing here";
+            var refusal = $"web pages of {page} change nothing here";
+            return isOtherSite
+                ? refusal
+                : $"{refusal}, since the Host header is {context.Request.Host}; a proxy must pass "
+                    + "that header on, in nginx by proxy_set_header Host $http_host";
         }
 
         // With DNS rebinding a web page can make its host name resolve to this computer, but it

@@ -18,6 +18,17 @@ let isWantedAgain = false;
 /** When the first request began that a live mock has not answered; null after an answer. */
 let gapStart = null;
 
+/** The mock does not know the prefix of a proxy, and without it a URL may lead to another mock. */
+function addPrefixToUrls() {
+  const host = `//${location.host}`;
+  const prefix = location.pathname.replace(/\/+$/, "");
+  for (const element of document.querySelectorAll("code, pre")) {
+    if (prefix && element.textContent.includes(host)) {
+      element.textContent = element.textContent.replaceAll(host, () => host + prefix);
+    }
+  }
+}
+
 /** Asks now, or as soon as the request that is under way has ended. */
 async function refresh() {
   clearTimeout(timer);
@@ -113,6 +124,7 @@ function show() {
 }
 
 if (document.body.dataset.mode === "live") {
+  addPrefixToUrls();
   buildChaos();
   byId("find").oninput = refresh;
   byId("timeline-now").onclick = () => showStoryInTimeline(0);

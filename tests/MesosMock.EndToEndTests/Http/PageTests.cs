@@ -30,6 +30,7 @@ public sealed class PageTests
 
         Assert.Equal(403, status);
         Assert.Contains("change nothing here", body, StringComparison.Ordinal);
+        Assert.Equal(header == "Origin", body.Contains("Host header", StringComparison.Ordinal));
     }
 
     [Theory]
