@@ -24,6 +24,7 @@ public sealed class MasterServer : IAsyncDisposable
     private readonly CommandLog? _log;
     private readonly CancellationTokenSource _stopping;
     private readonly ZooKeeperGroup? _zooKeeper;
+    private readonly KeptSockets _keptSockets = new();
     private ZooKeeperRelay? _relay;
     private bool _isDisposed;
 
@@ -103,6 +104,9 @@ public sealed class MasterServer : IAsyncDisposable
     /// <summary>The directory with the sandboxes of real tasks; null if all are simulated.
     /// </summary>
     internal string? WorkDirectory => _services.Options.Cluster.WorkDirectory;
+
+    /// <inheritdoc cref="EndpointServices.ClusterId"/>
+    internal string ClusterId => _services.ClusterId;
 
     /// <summary>How fast simulated time runs now, or would run without a pause.</summary>
     internal double Speed => _services.Loop.Speed;
@@ -189,6 +193,7 @@ public sealed class MasterServer : IAsyncDisposable
 
         _isDisposed = true;
         await StopAsync().ConfigureAwait(false);
+        _keptSockets.Dispose();
         _web.Dispose();
         _services.Loop.Dispose();
         _log?.Dispose();
@@ -208,6 +213,7 @@ public sealed class MasterServer : IAsyncDisposable
     internal async Task<MasterServerOptions> HandOverAsync(
         MasterServerOptions given, Predecessor predecessor)
     {
+        await _web.KeepPortsAsync(_keptSockets).ConfigureAwait(false);
         await ReleasePortsAsync().ConfigureAwait(false);
         var ofJournal =
             await ReadAsync(cluster => cluster.Simulator.JournalRecord).ConfigureAwait(false);
@@ -228,7 +234,12 @@ public sealed class MasterServer : IAsyncDisposable
 
         return given with
         {
-            Predecessor = predecessor with { JournalFile = journalFile },
+            Predecessor = predecessor with
+            {
+                ClusterId = _services.NextClusterId,
+                Sockets = _keptSockets,
+                JournalFile = journalFile,
+            },
             SubscribeGate = null,
             Port = EndPoint.Port,
             ControlPort = ControlEndPoint?.Port,
@@ -298,11 +309,6 @@ public sealed class MasterServer : IAsyncDisposable
     {
         var opened = new StartupResources();
         await using var closing = opened.ConfigureAwait(false);
-        if (options.Predecessor is not null)
-        {
-            await AwaitFreePortAsync(options).ConfigureAwait(false);
-        }
-
         var sockets = BindMasters(options, opened);
 
         // A bound socket has an address.
@@ -364,26 +370,15 @@ public sealed class MasterServer : IAsyncDisposable
         return server;
     }
 
-    /// <summary>Waits until the previous server's port is free: a child process that is just
-    /// starting may still hold a copy of its socket.</summary>
-    private static async Task AwaitFreePortAsync(MasterServerOptions options)
-    {
-        const int LooksMax = 100;
-        var endPoint = new IPEndPoint(options.Address, options.Port);
-        for (var looks = 0; looks < LooksMax && !AgentPorts.IsFree(endPoint); looks++)
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(50)).ConfigureAwait(false);
-        }
-    }
-
     private static Socket[] BindMasters(MasterServerOptions options, StartupResources opened)
     {
-        var first = opened.Add(PortListener.Bind(options.Address, options.Port));
+        var first = opened.Add(Bind(new(options.Address, options.Port), options));
         List<Socket> sockets = [first];
         foreach (var port in options.Cluster.FollowerPorts)
         {
             var endPoint = new IPEndPoint(options.Address, port);
-            var socket = BindOrExplain($"master {sockets.Count + 1}", endPoint, "[master] ports");
+            var who = $"master {sockets.Count + 1}";
+            var socket = BindOrExplain(who, endPoint, "[master] ports", options);
             opened.Add(socket);
             sockets.Add(socket);
         }
@@ -470,6 +465,8 @@ public sealed class MasterServer : IAsyncDisposable
             Waits = waits,
             Stopping = stopping,
             Options = options,
+            ClusterId = options.Predecessor?.ClusterId ?? Guid.NewGuid().ToString("N"),
+            Urls = new(options),
             Logger = logger,
         };
         return (services, log);
@@ -528,6 +525,7 @@ public sealed class MasterServer : IAsyncDisposable
                 options.ControlAddress ?? options.Address, options.ControlPort ?? options.Port);
             ControlEndPoint =
                 await StartControlAsync(own, _web.Tls, options.ControlToken).ConfigureAwait(false);
+            _services.Urls.ControlPort = ControlEndPoint.Port;
         }
 
         // With TLS the control API needs a spare port even if it has its own listener: no fault
@@ -554,20 +552,25 @@ public sealed class MasterServer : IAsyncDisposable
     private async Task<IPEndPoint> StartControlAsync(
         IPEndPoint endPoint, TlsServer? tls, string? token)
     {
-        var socket = BindOrExplain("the control API", endPoint, "[control]");
+        var socket = BindOrExplain("the control API", endPoint, "[control]", _services.Options);
         var bound = (IPEndPoint)socket.LocalEndPoint!; // A bound socket has one.
-        var services = _services.WithControlToken(token);
+        var services = _services.OfControlListener(token);
         var application =
             new MasterApplication(EndpointTable.CreateControl(services), services.Pages);
         await _web.StartAsync(socket, application, tls).ConfigureAwait(false);
         return bound;
     }
 
-    private static Socket BindOrExplain(string who, IPEndPoint endPoint, string setting)
+    private static Socket Bind(IPEndPoint endPoint, MasterServerOptions options) =>
+        options.Predecessor?.Sockets?.Take(endPoint)
+        ?? PortListener.Bind(endPoint.Address, endPoint.Port);
+
+    private static Socket BindOrExplain(
+        string who, IPEndPoint endPoint, string setting, MasterServerOptions options)
     {
         try
         {
-            return PortListener.Bind(endPoint.Address, endPoint.Port);
+            return Bind(endPoint, options);
         }
         catch (SocketException error)
         {

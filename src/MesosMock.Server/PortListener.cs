@@ -21,12 +21,18 @@ internal sealed class PortListener(
     private readonly Lock _lock = new();
     private readonly IPEndPoint _endPoint = (IPEndPoint)bound.LocalEndPoint!; // it is bound
     private readonly SocketErrors _errors = new(bound.LocalEndPoint, logger);
+    private readonly CancellationTokenSource _passingOn = new();
+    private Task _accepting = Task.CompletedTask;
+    private int _silentConnections;
     private Socket? _socket = bound;
     private bool _isListening;
     private bool _isRefusing;
     private volatile bool _isUnbound;
 
     public EndPoint EndPoint => _endPoint;
+
+    /// <summary>Whether an accepted connection has not begun its first request.</summary>
+    public bool HasSilentConnection => Volatile.Read(ref _silentConnections) > 0;
 
     /// <summary>Binds a port without listening yet, since the cluster must know the port
     /// first.</summary>
@@ -71,41 +77,36 @@ internal sealed class PortListener(
         return ValueTask.FromResult<IConnectionListener>(this);
     }
 
-    public async ValueTask<ConnectionContext?> AcceptAsync(
-        CancellationToken cancellationToken = default)
+    public ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
     {
-        while (!_isUnbound)
+        var over = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        lock (_lock)
         {
-            if (TryListen() is not { } listener)
-            {
-                await Task.Delay(SocketErrors.RetryPause, cancellationToken).ConfigureAwait(false);
-                continue;
-            }
+            _accepting = over.Task;
+        }
 
-            try
+        return AcceptNextAsync(over);
+    }
+
+    /// <summary>Stops accepting connections, and gives the socket away without closing it.
+    /// </summary>
+    public async Task PassOnAsync(KeptSockets kept)
+    {
+        Task accepting;
+        lock (_lock)
+        {
+            _isUnbound = true;
+            _isListening = false;
+            accepting = _accepting;
+            if (_socket is not null)
             {
-                var socket = await listener.AcceptAsync(cancellationToken).ConfigureAwait(false);
-                if (_errors.TryKeep(socket))
-                {
-                    socket.NoDelay = true;
-                    return connections.Create(socket);
-                }
-            }
-            catch (SocketException error) when (error.SocketErrorCode
-                is not (SocketError.OperationAborted or SocketError.ConnectionAborted))
-            {
-                // Accepting a connection fails, for example, when file descriptors run out, and an
-                // immediate retry would fail, too.
-                _errors.Add(error);
-                await Task.Delay(SocketErrors.RetryPause, cancellationToken).ConfigureAwait(false);
-            }
-            catch (Exception error) when (error is SocketException or ObjectDisposedException)
-            {
-                // The client is gone already, or the port was closed.
+                kept.Add(_socket);
+                _socket = null;
             }
         }
 
-        return null;
+        await _passingOn.CancelAsync().ConfigureAwait(false);
+        await accepting.ConfigureAwait(false);
     }
 
     public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
@@ -123,6 +124,61 @@ internal sealed class PortListener(
     {
         await UnbindAsync().ConfigureAwait(false);
         connections.Dispose();
+        _passingOn.Dispose();
+    }
+
+    private async ValueTask<ConnectionContext?> AcceptNextAsync(TaskCompletionSource over)
+    {
+        try
+        {
+            while (!_isUnbound)
+            {
+                if (await TryAcceptAsync().ConfigureAwait(false) is { } socket)
+                {
+                    socket.NoDelay = true;
+                    var connection = connections.Create(socket);
+                    Interlocked.Increment(ref _silentConnections);
+                    FirstRequest.Await(
+                        connection, () => Interlocked.Decrement(ref _silentConnections));
+                    return connection;
+                }
+            }
+
+            return null;
+        }
+        finally
+        {
+            over.SetResult();
+        }
+    }
+
+    private async ValueTask<Socket?> TryAcceptAsync()
+    {
+        try
+        {
+            if (TryListen() is { } listener)
+            {
+                var socket = await listener.AcceptAsync(_passingOn.Token).ConfigureAwait(false);
+                return _errors.TryKeep(socket) ? socket : null;
+            }
+        }
+        catch (SocketException error) when (error.SocketErrorCode
+            is not (SocketError.OperationAborted or SocketError.ConnectionAborted))
+        {
+            // Accepting a connection fails, for example, when file descriptors run out, and an
+            // immediate retry would fail, too.
+            _errors.Add(error);
+        }
+        catch (Exception error)
+            when (error is SocketException or ObjectDisposedException or OperationCanceledException)
+        {
+            // The client is gone already, or the port was closed or passed on.
+            return null;
+        }
+
+        await Task.Delay(SocketErrors.RetryPause, _passingOn.Token)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return null;
     }
 
     /// <returns>The socket if it listens; else null.</returns>
@@ -134,7 +190,7 @@ internal sealed class PortListener(
         }
         catch (SocketException error)
         {
-            // The loop of AcceptAsync tries again.
+            // The loop of AcceptNextAsync tries again.
             _errors.Add(error);
             return null;
         }

@@ -14,6 +14,9 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     private const int StopPausesMax = 10;
     private static readonly TimeSpan StopPause = TimeSpan.FromMilliseconds(50);
 
+    // A reset waits as many of these for a client that has connected, and sent nothing yet.
+    private static readonly TimeSpan RequestPause = TimeSpan.FromMilliseconds(4);
+
     private readonly List<KestrelServer> _servers = [];
     private readonly List<PortListener> _masters = [];
     private readonly List<IConnectionListener> _listeners = [];
@@ -45,6 +48,24 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
 
     public void SetMastersRefusing(bool isRefusing) =>
         _masters.ForEach(listener => listener.SetRefusing(isRefusing));
+
+    /// <summary>Leaves further connections to the next server, and lets the accepted ones begin
+    /// their requests. The ports of agents end with their cluster.</summary>
+    public async Task KeepPortsAsync(KeptSockets kept)
+    {
+        var listeners = _listeners.OfType<PortListener>().ToList();
+        foreach (var listener in listeners)
+        {
+            await listener.PassOnAsync(kept).ConfigureAwait(false);
+        }
+
+        for (var pauses = 0; pauses < StopPausesMax && listeners.Exists(AwaitsRequest); pauses++)
+        {
+            await Task.Delay(RequestPause).ConfigureAwait(false);
+        }
+
+        static bool AwaitsRequest(PortListener listener) => listener.HasSilentConnection;
+    }
 
     /// <summary>Closes the ports and idle connections. Open requests may still be answered.
     /// </summary>

@@ -80,6 +80,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
         var failed = new FailedExpectation(time, expression, unmet, after)
         {
             NoOffers = report.NoOffers ?? [],
+            Notes = report.Notes ?? [],
         };
         throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
     }
@@ -212,6 +213,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
                 report.NotMet ?? "in time", expected, UnmetOf(report, expected), After: null)
             {
                 NoOffers = report.NoOffers ?? [],
+                Notes = report.Notes ?? [],
             };
             throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
         }

@@ -30,6 +30,7 @@ public sealed class MockCluster : IAsyncDisposable
     {
         Url = url;
         MasterUrls = [url];
+        Root = url;
         _handle = handle;
         Control = control;
         Waits = expectations;
@@ -60,10 +61,10 @@ public sealed class MockCluster : IAsyncDisposable
     public ClientAccess Access { get; private init; } = new();
 
     /// <summary>URL of the scheduler API.</summary>
-    public Uri SchedulerUrl => new(Url, "/api/v1/scheduler");
+    public Uri SchedulerUrl => MockAddress.Below(Root, "api/v1/scheduler");
 
     /// <summary>URL of the operator API.</summary>
-    public Uri OperatorUrl => new(Url, "/api/v1");
+    public Uri OperatorUrl => MockAddress.Below(Root, "api/v1");
 
     /// <summary>Client for the whole control API.</summary>
     public ControlClient Control { get; }
@@ -90,6 +91,10 @@ public sealed class MockCluster : IAsyncDisposable
 
     /// <summary>The mock in this process; null for a mock in another process.</summary>
     internal SupervisedMock? Mock => (_handle as OwnMock)?.Current;
+
+    /// <summary><see cref="Url"/> with the prefix of a proxy, but without a path of the mock.
+    /// </summary>
+    private Uri Root { get; init; }
 
     /// <summary>Starts a cluster in this process, on a free port of 127.0.0.1.</summary>
     /// <param name="options">Settings of the cluster; null for the defaults.</param>
@@ -141,16 +146,16 @@ public sealed class MockCluster : IAsyncDisposable
     /// Connects to a mock in another process, such as <c>mesosmock --headless</c>. Expectations
     /// ignore what happened there before.
     /// </summary>
-    /// <param name="url">Address of the mock's control API, usually the address of the
-    /// master.</param>
+    /// <param name="url">Address of the master or of its control API. A path is kept as the prefix
+    /// of a proxy.</param>
     /// <param name="options">Timeout, folder for journals, token and access; others are ignored.
     /// </param>
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The cluster. Disposing it does not stop the mock.</returns>
-    /// <exception cref="HttpRequestException">No server answers.</exception>
+    /// <exception cref="HttpRequestException">No server answers within 40 s.</exception>
     /// <exception cref="ControlException">The server is not a mock.</exception>
-    /// <exception cref="ArgumentException">The options set a probe or enable
-    /// supervision.</exception>
+    /// <exception cref="ArgumentException">The URL has no scheme, or the options set a probe or
+    /// enable supervision.</exception>
     public static async Task<MockCluster> ConnectAsync(
         Uri url, MockClusterOptions? options = null, CancellationToken cancellationToken = default)
     {
@@ -164,21 +169,26 @@ public sealed class MockCluster : IAsyncDisposable
         var test = TestRun.FindName();
         var given = options.Access with { Token = options.Token ?? options.Access.Token };
         var access = given.WithEnvironment();
-        var control = ControlClient.Create(url, access);
+        var (control, master, root) =
+            await RemoteMock.ConnectAsync(url, access, cancellationToken).ConfigureAwait(false);
         try
         {
             // This expression holds at once, so the wait returns the number of the newest journal
             // entry.
             var now = await control.WaitAsync(
                 "count(agent(*)) >= 0", cancellationToken: cancellationToken).ConfigureAwait(false);
-            var expectations = new ClusterWaits(control, url)
+            var expectations = new ClusterWaits(control, master)
             {
                 DefaultTimeout = options.Timeout,
                 JournalFolder = options.JournalFolder,
                 Start = now.Sequence ?? 0,
                 Test = test,
             };
-            return new(url, new RemoteMock(), control, expectations) { Access = access };
+            return new(master, new RemoteMock(), control, expectations)
+            {
+                Access = access,
+                Root = root,
+            };
         }
         catch
         {
@@ -196,7 +206,7 @@ public sealed class MockCluster : IAsyncDisposable
     {
         var options = new DemoOptions
         {
-            Master = Url,
+            Master = Root,
             OtherMasters = [.. MasterUrls.Skip(1)],
             RedirectHost = Url.Host,
             Access = Access,
@@ -238,8 +248,9 @@ public sealed class MockCluster : IAsyncDisposable
     public RunningFramework StartFramework(ProcessStartInfo start)
     {
         ArgumentNullException.ThrowIfNull(start);
+        var masters = MasterUrls.Skip(1).Prepend(Root);
         var settings = new FrameworkSettings(
-            [.. MasterUrls.Select(url => url.GetLeftPart(UriPartial.Authority))],
+            [.. masters.Select(url => url.GetLeftPart(UriPartial.Path).TrimEnd('/'))],
             Access.CaFile,
             Access.CertFile,
             Access.KeyFile)

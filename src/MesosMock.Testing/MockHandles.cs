@@ -33,6 +33,45 @@ internal sealed class RemoteMock : IMockHandle
 {
     public Supervisor Supervisor { get; private set; } = CreateSupervisor();
 
+    /// <summary>Finds the control API and the master, given the URL of either.</summary>
+    /// <returns>The client; the master's URL; and that URL without a path of the mock.</returns>
+    public static async Task<(ControlClient Control, Uri Master, Uri Root)> ConnectAsync(
+        Uri url, ClientAccess access, CancellationToken cancellationToken)
+    {
+        var (control, first) = await GreetAsync(url).ConfigureAwait(false);
+        var last = first;
+        if (first?.ControlUrl is { } other)
+        {
+            control.Dispose();
+            (control, last) = await GreetAsync(other).ConfigureAwait(false);
+        }
+
+        foreach (var warning in last?.Warnings ?? [])
+        {
+            System.Console.WriteLine($"warning: {warning}");
+        }
+
+        var path = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
+        var own = first?.OwnPath.TrimEnd('/') ?? "";
+        var root = path.EndsWith(own, StringComparison.Ordinal) ? path[..^own.Length] : path;
+        return (control, first?.Url ?? url, first?.Url ?? new(root));
+
+        async Task<(ControlClient, MockConnection?)> GreetAsync(Uri address)
+        {
+            var client = ControlClient.Create(address, access);
+            client.Session = new(TimeProvider.System) { WaitsOutRefusals = true };
+            try
+            {
+                return (client, await client.ConnectAsync(cancellationToken).ConfigureAwait(false));
+            }
+            catch
+            {
+                client.Dispose();
+                throw;
+            }
+        }
+    }
+
     /// <summary>The reset goes on after a cancellation, so the waits must follow it.</summary>
     public Task<ActionReport> ResetAsync(
         ControlClient control, ClusterWaits waits, CancellationToken cancellationToken) =>
@@ -53,6 +92,11 @@ internal sealed class RemoteMock : IMockHandle
             var report = await control.ActAsync(ClusterReset.Line, CancellationToken.None)
                 .ConfigureAwait(false);
             waits.Start = 0;
+            if (report.Warning is { } warning)
+            {
+                System.Console.WriteLine($"warning: {warning}");
+            }
+
             return report;
         }
         catch (ControlException error) when (error.Status == (int)HttpStatusCode.BadRequest)

@@ -17,7 +17,7 @@ public sealed class ControlClient : IDisposable
     /// <summary>Creates a client.</summary>
     /// <param name="url">
     /// Address of the mock, such as <c>http://127.0.0.1:5050</c>, or of its control API if that has
-    /// a separate listener.
+    /// a separate listener. A path is kept as the prefix of a proxy.
     /// </param>
     public ControlClient(Uri url)
         : this(url, token: null)
@@ -59,8 +59,12 @@ public sealed class ControlClient : IDisposable
         init => _http.Timeout = value;
     }
 
+    /// <summary>Null unless the requests belong to one test on a mock that others may use.
+    /// </summary>
+    internal TestSession? Session { get; set; }
+
     /// <summary>The URL of the control API of a mock, with a slash at the end.</summary>
-    internal static Uri RootOf(Uri url) => new(url, "/mesosmock/v1/");
+    internal static Uri RootOf(Uri url) => MockAddress.Below(url, "mesosmock/v1/");
 
     /// <summary>Makes a client for a mock with TLS, credentials or a token.</summary>
     /// <param name="url">Where the mock listens.</param>
@@ -101,6 +105,16 @@ public sealed class ControlClient : IDisposable
                 pair => KeyValuePair.Create(pair.Key, (JsonNode?)pair.Value))),
         };
         return CallAsync<ActionReport>("actions", body, cancellationToken);
+    }
+
+    /// <returns>Null if the mock is older than 0.11.0.</returns>
+    internal async Task<MockConnection?> ConnectAsync(CancellationToken cancellationToken)
+    {
+        var response = await SendAsync("connect", body: null, cancellationToken)
+            .ConfigureAwait(false);
+        return response.Refusal is { Status: (int)HttpStatusCode.NotFound }
+            ? null
+            : Read<MockConnection>(response);
     }
 
     /// <summary>Runs an action without targets.</summary>
@@ -373,18 +387,31 @@ public sealed class ControlClient : IDisposable
     internal async Task<ControlResponse> SendAsync(
         string route, JsonObject? body, CancellationToken cancellationToken)
     {
-        var method = body is null ? HttpMethod.Get : HttpMethod.Post;
-        using var request = new HttpRequestMessage(method, new Uri(_root, route));
-        if (body is not null)
+        using var response = await (Session?.SendAsync(_http, CreateRequest, cancellationToken)
+            ?? SendOnceAsync()).ConfigureAwait(false);
+        return await ReadAsync(response, cancellationToken).ConfigureAwait(false);
+
+        async Task<HttpResponseMessage> SendOnceAsync()
         {
-            var type = new MediaTypeHeaderValue("application/json");
-            request.Content = new StringContent(body.ToJsonString(), type);
+            using var request = CreateRequest();
+            return await _http.SendAsync(request, cancellationToken).ConfigureAwait(false);
         }
 
-        using var response = await _http.SendAsync(request, cancellationToken)
-            .ConfigureAwait(false);
-        return await ReadAsync(response, cancellationToken).ConfigureAwait(false);
+        HttpRequestMessage CreateRequest()
+        {
+            var method = body is null ? HttpMethod.Get : HttpMethod.Post;
+            var type = new MediaTypeHeaderValue("application/json");
+            return new(method, new Uri(_root, route))
+            {
+                Content = body is null ? null : new StringContent(body.ToJsonString(), type),
+            };
+        }
     }
+
+    /// <summary>Says that an answer has come from another server.</summary>
+    internal string DescribeForeign(int status) =>
+        $"HTTP {status} from {MockAddress.WithoutUser(_root.AbsoluteUri)} is not an answer of "
+        + "mesosmock; a proxy is the likely cause: check its path and its time limits";
 
     /// <summary>Sends a GET whose body the caller reads as a stream.</summary>
     internal Task<HttpResponseMessage> OpenAsync(
@@ -398,8 +425,13 @@ public sealed class ControlClient : IDisposable
         string route, JsonObject? body, CancellationToken cancellationToken)
     {
         var response = await SendAsync(route, body, cancellationToken).ConfigureAwait(false);
+        return Read<T>(response);
+    }
+
+    private T Read<T>(ControlResponse response)
+    {
         ThrowIfRefused(response);
-        return ControlJson.Read<T>(response.Text);
+        return response.IsObject ? ControlJson.Read<T>(response.Text) : throw RefusalOf(response);
     }
 
     private async Task<string> GetTextAsync(string route, CancellationToken cancellationToken)
@@ -422,12 +454,9 @@ public sealed class ControlClient : IDisposable
     private WaitReport ReadWaitReport(ControlResponse response)
     {
         var hasTimedOut = response.Status == (int)HttpStatusCode.RequestTimeout;
-        if (!hasTimedOut)
-        {
-            ThrowIfRefused(response);
-        }
-
-        return ControlJson.Read<WaitReport>(response.Text);
+        return hasTimedOut && response.IsObject
+            ? ControlJson.Read<WaitReport>(response.Text)
+            : Read<WaitReport>(response);
     }
 
     private void ThrowIfRefused(ControlResponse response)
@@ -439,10 +468,7 @@ public sealed class ControlClient : IDisposable
     }
 
     private ControlException RefusalOf(ControlResponse response) => response.Refusal
-        ?? new ControlException(
-            response.Status,
-            $"no control API at {_root} (HTTP {response.Status}); check the address",
-            nearest: []);
+        ?? new ControlException(response.Status, DescribeForeign(response.Status), nearest: []);
 
     private static string QueryOf(params (string Name, string? Value)[] parts)
     {

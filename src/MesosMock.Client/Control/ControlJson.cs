@@ -47,6 +47,10 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
 {
     public bool IsGood => Status == 200;
 
+    /// <summary>Whether the body begins like JSON of the control API, and not like a page.
+    /// </summary>
+    public bool IsObject => Text.AsSpan().TrimStart().StartsWith('{');
+
     /// <summary>The control API error in the response body; null if the body is no such
     /// error.</summary>
     public ControlException? Refusal
@@ -72,6 +76,10 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
         }
     }
 }
+
+/// <summary>The answer of <c>/connect</c>; <c>openapi.json</c> describes it.</summary>
+internal sealed record MockConnection(
+    string OwnPath, IReadOnlyList<string>? Warnings, Uri? Url, Uri? ControlUrl);
 
 internal sealed record ControlError(string? Error, IReadOnlyList<string>? Nearest);
 

@@ -188,6 +188,12 @@ public sealed record WaitReport
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? NoOffers { get; init; }
+
+    /// <summary>Settings of the mock that the test may not know of; null for a pass, and from an
+    /// older mock.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal IReadOnlyList<string>? Notes { get; init; }
 }
 
 internal sealed record UnmetCondition(string Seen, string? Nearest);

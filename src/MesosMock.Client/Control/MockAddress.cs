@@ -56,6 +56,18 @@ internal static partial class MockAddress
         return isHttp ? new Uri(WithoutUser(address.OriginalString)) : null;
     }
 
+    /// <summary>Appends a path to that of a URL, which may be the prefix of a proxy.</summary>
+    /// <exception cref="ArgumentException">The URL has no scheme.</exception>
+    public static Uri Below(Uri url, string path)
+    {
+        if (url is not { IsAbsoluteUri: true, Scheme: "http" or "https" })
+        {
+            throw new ArgumentException(DescribeInvalid(url.OriginalString), nameof(url));
+        }
+
+        return new($"{url.GetLeftPart(UriPartial.Path).TrimEnd('/')}/{path}");
+    }
+
     /// <summary>Creates a client, or prints the errors in its flags and returns null.</summary>
     public static ControlClient? Connect(Uri address, ClientAccess access, TextWriter errors)
     {
@@ -87,7 +99,7 @@ internal static partial class MockAddress
 
     /// <summary>Removes the user and password from a URL, since error messages repeat the
     /// URL.</summary>
-    private static string WithoutUser(string url) => UserInfo().Replace(url, "");
+    public static string WithoutUser(string url) => UserInfo().Replace(url, "");
 
     // Matches "user:secret@" at the start of a URL, or after its scheme.
     [GeneratedRegex("(?<=^|://)[^/]*@")]

@@ -3,7 +3,7 @@ namespace MesosMock.Console.Remote;
 /// <summary>The address of a remote mock, as error messages show it.</summary>
 internal sealed class RemoteAddress(Uri url)
 {
-    public string Text { get; } = url.GetLeftPart(UriPartial.Authority);
+    public string Text { get; } = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
 
     public bool IsHttps { get; } = url.Scheme == Uri.UriSchemeHttps;
 

@@ -143,10 +143,12 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         }
 
         // Every Mesos master has this endpoint, and a mock identifies itself there.
-        var version = await control.SendAsync("/version", null, cancellation).ConfigureAwait(false);
+        var version =
+            await control.SendAsync("../../version", null, cancellation).ConfigureAwait(false);
         return TextOf(version.Text, "build_user") == MasterBuild.User
             ? $"the control API at {address.Text} is disabled or has another port"
-            : $"{address.Text} is not a MesosMock";
+            : $"{address.Text} is not a MesosMock (HTTP {(int)response.StatusCode}); a proxy is "
+                + "the likely cause";
     }
 
     /// <summary>A string property of a JSON object; null if it is missing.</summary>

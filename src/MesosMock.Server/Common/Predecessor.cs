@@ -4,6 +4,12 @@ namespace MesosMock.Server.Common;
 /// <param name="Origin">What came before its cluster.</param>
 internal sealed record Predecessor(ClusterOrigin Origin)
 {
+    /// <summary>The id that the client which has asked for the cluster was given.</summary>
+    public string? ClusterId { get; init; }
+
+    /// <summary>The ports that have stayed open; null for none.</summary>
+    public KeptSockets? Sockets { get; init; }
+
     /// <summary>The number in the first framework id that the cluster gives.</summary>
     public long NextFramework { get; init; }
 

@@ -73,6 +73,12 @@ internal static partial class ServerLog
     public static partial void RecordIsComplete(this ILogger logger, string path, long entry);
 
     [LoggerMessage(
+        61,
+        LogLevel.Warning,
+        "conn.refused has kept the tests out for {Seconds} s, so the mock ends it; {Remedy:l}")]
+    public static partial void RefusalHealed(this ILogger logger, int seconds, string remedy);
+
+    [LoggerMessage(
         19,
         LogLevel.Warning,
         "{Method} {Path} is answered 413: its body is longer than [master] max_body_bytes = {Max}")]

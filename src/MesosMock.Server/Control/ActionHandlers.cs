@@ -22,12 +22,23 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
         }
 
+        var isReset = ActionCatalogue.Read(line, out _)?.Name == ClusterActions.Reset;
+        var ofOtherCluster = isReset ? null : SharedCluster.RefuseIfReplaced(context, services);
+        var refusal = ofOtherCluster ?? await LockOutGuard.RefuseAsync(context, services, line);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var kept = isReset ? await DescribeExpectSetAsync() : null;
+
         // Reply only after the action has run, so that the client's next request sees its effect.
         var reply = await RunAsync(line);
         if (reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true })
         {
             // This connection leads to the old cluster.
             context.Response.Headers.Connection = "close";
+            context.Response.Headers[SharedCluster.Header] = services.NextClusterId;
         }
 
         if (reply.Content is ReplyContent.Action { Result.Facts: { NeedsSupervisor: true } facts }
@@ -37,7 +48,9 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status409Conflict, failure);
         }
 
-        return AnswerOf(reply);
+        return kept is not null && reply.Content is ReplyContent.Action { Result: var result }
+            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, json))
+            : AnswerOf(reply);
     }
 
     /// <summary>Runs an action line that is not forbidden.</summary>
@@ -93,6 +106,9 @@ internal sealed class ActionHandlers(EndpointServices services)
             json.WriteStrings("forecasts", forecasts);
         });
     }
+
+    private ValueTask<string?> DescribeExpectSetAsync() => services.Loop.ReadAsync(cluster =>
+        SharedCluster.DescribeExpectSet(cluster.Simulator.Options.Changes).SingleOrDefault());
 
     private ActionRefusal? RefuseIfForbidden(string line)
     {

@@ -23,6 +23,8 @@ internal sealed class ControlEndpoint(EndpointServices services)
         new("/checks", HttpMethods.Get, services => new CheckHandlers(services).ListAsync),
         Post("/checks", ["check", "framework"], services => new CheckHandlers(services).PlayAsync),
         Post("/checks/cancel", ["number"], services => new CheckHandlers(services).CancelAsync),
+        new(ConnectHandler.Route, HttpMethods.Get,
+            services => new ConnectHandler(services).AnswerAsync),
         new("/console", HttpMethods.Get, services => new ConsoleHandler(services).NextAsync),
         new("/state", HttpMethods.Get, services => new StateHandlers(services).StateAsync),
         new("/faults", HttpMethods.Get, services => new StateHandlers(services).FaultsAsync),
@@ -47,7 +49,12 @@ internal sealed class ControlEndpoint(EndpointServices services)
         new("/openapi.json", HttpMethods.Get, _ => OpenApiDocument.SendAsync),
     ];
 
+    // A test may begin and end on any cluster. For actions and waits, their bodies decide.
+    private static readonly string[] ForAnyCluster =
+        [ConnectHandler.Route, EvidencePath, "/stop", "/actions", "/wait"];
+
     private readonly ControlAccess _access = services.ControlAccess;
+    private readonly LockOutGuard _lockOut = new(services);
 
     // The handlers by path, then by method.
     private readonly Dictionary<string, Dictionary<string, ControlHandler>> _routes =
@@ -57,6 +64,11 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
     public async Task HandleAsync(HttpContext context)
     {
+        if (!SharedCluster.IsNamedIn(context))
+        {
+            context.Response.Headers[SharedCluster.Header] = services.ClusterId;
+        }
+
         if (await AnswerAsync(context) is { } answer)
         {
             await answer.SendAsync(context);
@@ -91,14 +103,18 @@ internal sealed class ControlEndpoint(EndpointServices services)
             return Refuse(StatusCodes.Status401Unauthorized, _access.Advice);
         }
 
-        var path = context.Request.Path.Value ?? "";
-        var prefixEnd = path.IndexOf(Path, StringComparison.Ordinal) + Path.Length;
-        var rest = path[prefixEnd..];
-        if (!_routes.TryGetValue(rest.TrimEnd('/'), out var routes))
+        var path = ControlPath.Of(context);
+        var rest = path.Route;
+        if ((path.RefusePrefix() ?? RefuseOtherCluster(context, rest)) is { } refusal)
+        {
+            return Task.FromResult<ControlAnswer?>(refusal);
+        }
+
+        if (!_routes.TryGetValue(rest, out var routes))
         {
             return Refuse(
                 StatusCodes.Status404NotFound,
-                $"there is nothing at {path}; known: {string.Join(", ", _routes.Keys)}",
+                $"there is nothing at {Path}{rest}; known: {string.Join(", ", _routes.Keys)}",
                 NearestName.FindAll(rest, _routes.Keys));
         }
 
@@ -111,14 +127,19 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
         if (routes.TryGetValue(context.Request.Method, out var handle))
         {
-            return RunHandlerAsync(context, handle);
+            return services.IsAtMaster && SharedCluster.IsNamedIn(context)
+                ? _lockOut.FollowAsync(() => RunHandlerAsync(context, handle))
+                : RunHandlerAsync(context, handle);
         }
 
         context.Response.Headers.Allow = string.Join(", ", routes.Keys);
         return Refuse(
             StatusCodes.Status405MethodNotAllowed,
-            $"{path} takes {context.Response.Headers.Allow}, not {context.Request.Method}");
+            $"{Path}{rest} takes {context.Response.Headers.Allow}, not {context.Request.Method}");
     }
+
+    private ControlAnswer? RefuseOtherCluster(HttpContext context, string route) =>
+        ForAnyCluster.Contains(route) ? null : SharedCluster.RefuseIfReplaced(context, services);
 
     private static Task<ControlAnswer?> Refuse(
         int status, string error, IReadOnlyList<string>? nearest = null) =>
@@ -130,7 +151,11 @@ internal sealed class ControlEndpoint(EndpointServices services)
         try
         {
             // A connection that was open before the end must not act on a cluster that is gone.
-            services.End.Token.ThrowIfCancellationRequested();
+            if (!HttpMethods.IsGet(context.Request.Method))
+            {
+                services.End.Token.ThrowIfCancellationRequested();
+            }
+
             return await handle(context);
         }
         catch (OperationCanceledException) when (services.End.Reason is { } reason

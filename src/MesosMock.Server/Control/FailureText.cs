@@ -23,6 +23,9 @@ internal sealed record FailedExpectation(
     /// <summary>Why frameworks get no new offer.</summary>
     public IReadOnlyList<string> NoOffers { get; init; } = [];
 
+    /// <summary>Settings of the mock that the test may not know of.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
     /// <summary>Where the whole journal is.</summary>
     public string JournalFile { get; init; } = "";
 
@@ -148,6 +151,7 @@ internal static partial class FailureText
         }
 
         AddLines(text, title: "", failed.Details);
+        AddLines(text, "note", failed.Notes);
         AddLines(text, "repeat", failed.Repeat);
 
         // The journal is read after the state, and simulated time runs on in between.

@@ -35,6 +35,12 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return refusal;
         }
 
+        if (action?.Text() is { } failure
+            && await LockOutGuard.RefuseAsync(context, services, failure) is { } lockOut)
+        {
+            return lockOut;
+        }
+
         using var stop = services.CreateStop(context);
         var own = request.Find("timeout") is null ? (TimeSpan?)null : timeout;
         var question = new SteadyQuestion { Timeout = timeout, OwnTimeout = own };
@@ -172,7 +178,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         var steady = wait.Expression.Steady!; // it is the whole expression
         if (wait.Met.IsCompleted && exitCode is null)
         {
-            return (HasRecovered: true, WaitAnswers.Held(await wait.Met, steady.Judgement, []));
+            return (HasRecovered: true, _answers.Held(await wait.Met, steady.Judgement, []));
         }
 
         var expected = question.PrecedesAction ? "steady before the action" : SteadyCondition.Word;

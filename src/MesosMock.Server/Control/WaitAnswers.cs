@@ -20,7 +20,7 @@ internal sealed class WaitAnswers(EndpointServices services)
     /// <param name="judgement">The judgement of the expression's <c>steady</c>; null if it has
     /// none.</param>
     /// <param name="unmatched">The clauses about selectors that have matched nothing.</param>
-    public static ControlAnswer Held(
+    public ControlAnswer Held(
         long sequence, Judgement? judgement, IReadOnlyList<string> unmatched) =>
         ControlAnswer.Create(json =>
         {
@@ -33,7 +33,7 @@ internal sealed class WaitAnswers(EndpointServices services)
                 {
                     // The bindings print this text as it is, and it has the name of a job.
                     var text = SafeText.Of(JudgementText.OfWeakness(weakness));
-                    json.WriteString("weakness"u8, text);
+                    json.WriteString("weakness"u8, text + AdviseOnJobs(weakness));
                 }
             }
             else if (unmatched is not [])
@@ -92,6 +92,7 @@ internal sealed class WaitAnswers(EndpointServices services)
 
         var noOffers = await ExplainOffersAsync(wait);
         var report = await ReportAsync(context, failed with { NoOffers = noOffers });
+        var notes = await FindNotesAsync();
         var judgement = Verdicts.OfUnmetWait(wait.Expression.Doubt);
         return ControlAnswer.Create(
             json =>
@@ -106,9 +107,23 @@ internal sealed class WaitAnswers(EndpointServices services)
                 json.WriteString("expected"u8, failed.Expression);
                 json.WriteString("not_met"u8, failed.Time);
                 json.WriteStrings(StateWriter.NoOffers, noOffers);
+                json.WriteStrings("notes", notes);
                 json.WriteString("report"u8, report);
             },
             StatusCodes.Status408RequestTimeout);
+    }
+
+    /// <summary>Without that flag, even a framework of services seems to run jobs.</summary>
+    private string AdviseOnJobs(Problem weakness) =>
+        weakness.Guess is Guess.RetriesJobs or Guess.RunsJobsOnce
+        && services.Options is { Differences: not [], Cluster: { TaskRules: [], RunsTasks: false } }
+            ? "; if its tasks are services, start the mock with --like-mesos"
+            : "";
+
+    private async Task<string[]> FindNotesAsync()
+    {
+        var changes = await services.Loop.ReadAsync(cluster => cluster.Simulator.Options.Changes);
+        return [.. SharedCluster.DescribeExpectSet(changes), .. services.Options.Differences];
     }
 
     private static string? FindEarlyEnd(PendingWait wait)
@@ -173,6 +188,7 @@ internal sealed class WaitAnswers(EndpointServices services)
         return FailureText.Format(
             failed with
             {
+                Notes = await FindNotesAsync(),
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],
                 JournalFile = journalFile,
             },

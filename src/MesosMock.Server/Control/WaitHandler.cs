@@ -38,6 +38,13 @@ internal sealed class WaitHandler(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
+        // A test asks for a crash at its end, when the next one may have reset the cluster.
+        var text = request.GetProperty("expr").ToString();
+        if (text is not "" && SharedCluster.RefuseIfReplaced(context, services) is { } refusal)
+        {
+            return refusal;
+        }
+
         var isLinterOff = services.Loop.Lint is null;
         if (expression!.NeedsLinter && isLinterOff) // Read has set the expression
         {
@@ -56,7 +63,6 @@ internal sealed class WaitHandler(EndpointServices services)
             return WaitAnswers.TooMany;
         }
 
-        var text = request.GetProperty("expr").ToString();
         var asked = new WaitRequest(
             text is "" ? "a framework that has not crashed" : text,
             awaitsVerdict ? limit : timeout,
@@ -174,7 +180,7 @@ internal sealed class WaitHandler(EndpointServices services)
         {
             var unmatched = await services.Loop.ReadAsync(
                 cluster => wait.Expression.FindUnmatched(cluster.Simulator, asked.IsNever));
-            return WaitAnswers.Held(sequence, wait.Expression.Steady?.Judgement, unmatched);
+            return _answers.Held(sequence, wait.Expression.Steady?.Judgement, unmatched);
         }
 
         return await _answers.FailAsync(context, wait, failed, exitCode: null);

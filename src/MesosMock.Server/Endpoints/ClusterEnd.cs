@@ -17,7 +17,8 @@ internal sealed class ClusterEnd : IDisposable
     /// <param name="action">The action that replaces the cluster.</param>
     public Task BeginAsync(string action)
     {
-        _reason = $"{action} has replaced the cluster before this request was answered";
+        _reason = $"{action} has replaced the cluster before this request was answered; "
+            + SharedCluster.OneAtATime;
         return _source.CancelAsync();
     }
 

@@ -62,6 +62,13 @@ internal sealed class EndpointMap
             return _unknown;
         }
 
+        // See ControlPath.
+        if (path.Contains($"{ControlEndpoint.Path}/", StringComparison.Ordinal)
+            && _endpoints.TryGetValue(ControlEndpoint.Path, out var control))
+        {
+            return control;
+        }
+
         // A master skips slashes before an endpoint's name, but not before a libprocess process
         // name. It percent-decodes only the process name.
         var first = FirstSegment(path);

@@ -44,6 +44,17 @@ internal sealed record EndpointServices
 
     public required MasterServerOptions Options { get; init; }
 
+    /// <summary>See <see cref="SharedCluster"/>.</summary>
+    public required string ClusterId { get; init; }
+
+    /// <summary>The id of the cluster that will replace this one.</summary>
+    public string NextClusterId { get; } = Guid.NewGuid().ToString("N");
+
+    public required ListenerUrls Urls { get; init; }
+
+    /// <summary>False at a listener for the control API alone.</summary>
+    public bool IsAtMaster { get; private init; } = true;
+
     public required ILogger Logger { get; init; }
 
     /// <summary>The number of the master whose endpoints these are, from 1.</summary>
@@ -80,13 +91,13 @@ internal sealed record EndpointServices
     public CancellationTokenSource CreateStop(HttpContext context) => CancellationTokenSource
         .CreateLinkedTokenSource(context.RequestAborted, Stopping, End.Token);
 
-    /// <summary>A copy of the endpoint services for a listener that has its own control
-    /// token.</summary>
-    public EndpointServices WithControlToken(string? token)
+    /// <summary>A copy of the endpoint services for a listener of the control API, which has its
+    /// own token.</summary>
+    public EndpointServices OfControlListener(string? token)
     {
         var access = new ControlAccess(token, Authenticator);
         var pages = new PageGuard(Hosts, access, Options.IsJsonpEnabled);
-        return this with { ControlAccess = access, Pages = pages };
+        return this with { ControlAccess = access, Pages = pages, IsAtMaster = false };
     }
 
     /// <summary>A copy of the endpoint services for another master, which has its own

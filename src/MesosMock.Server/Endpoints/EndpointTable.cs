@@ -78,7 +78,7 @@ internal static class EndpointTable
     /// <summary>Endpoints that only the mock has, or that differ from a master's.</summary>
     public static readonly IReadOnlyList<EndpointRow> Own =
     [
-        new("/", Any, "", services => new PageEndpoint(services, isAtMaster: true).HandleAsync),
+        new("/", Any, "", services => new PageEndpoint(services).HandleAsync),
         new("/help", Any, "", _ => new HelpEndpoint().HandleAsync),
         new(PrometheusEndpoint.Path, Any, "The mock's own figures for Prometheus.",
             services => new PrometheusEndpoint(services).HandleAsync),
@@ -91,8 +91,11 @@ internal static class EndpointTable
     private static readonly EndpointRow Control =
         new(ControlEndpoint.Path, Any, "", services => new ControlEndpoint(services).HandleAsync);
 
+    private static readonly EndpointRow ControlElsewhere =
+        new(ControlEndpoint.Path, Any, "", services => new ConnectHandler(services).ReferAsync);
+
     private static readonly EndpointRow ControlPage =
-        new("/", Any, "", services => new PageEndpoint(services, isAtMaster: false).HandleAsync);
+        new("/", Any, "", services => new PageEndpoint(services).HandleAsync);
 
     private static readonly EndpointRow StandIn =
         new(StandInLink.Path, [Get], "", services => new StandInEndpoint(services).HandleAsync);
@@ -103,6 +106,10 @@ internal static class EndpointTable
         if (services.Options.IsControlHere)
         {
             rows = rows.Append(Control);
+        }
+        else if (services.Options.IsControlEnabled)
+        {
+            rows = rows.Append(ControlElsewhere);
         }
 
         if (services.Options.ReadAgentFlags is not null)

@@ -26,6 +26,7 @@ internal sealed class MasterApplication(
                 return used;
             }
 
+            contextFeatures.Get<FirstRequest>()?.EndWait();
             container.HostContext = new DefaultHttpContext(contextFeatures);
             return container.HostContext;
         }

@@ -140,6 +140,9 @@ public sealed record MasterServerOptions
     /// <summary>Null unless the server takes over the ports of one that has just stopped.</summary>
     internal Predecessor? Predecessor { get; init; }
 
+    /// <summary>How the mock's defaults differ from Mesos, for a test that connects.</summary>
+    internal IReadOnlyList<string> Differences { get; init; } = [];
+
     /// <summary>Null if every SUBSCRIBE reaches the cluster at once.</summary>
     internal SubscribeGate? SubscribeGate { get; init; }
 

@@ -10,25 +10,22 @@ namespace MesosMock.Server.Page;
 /// <c>/</c>: the web page. It shows the cluster through the control API; without that API it has
 /// only some figures. Differs from Mesos, which serves its web interface.
 /// </summary>
-/// <param name="services">The services that the endpoint needs.</param>
-/// <param name="isAtMaster">False at a listener for the control API alone.</param>
-internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
+internal sealed class PageEndpoint(EndpointServices services)
 {
+    // A relative link keeps the prefix of a proxy.
+    private const string Here = ".";
+
     private readonly MasterServerOptions _options = services.Options;
 
     public async Task HandleAsync(HttpContext context)
     {
-        var own = context.Request.Host.HasValue
-            ? context.Request.Host
-            : new HostString($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
-
-        // The client's Host header gives the correct address even behind a port mapping.
-        var masterHost =
-            isAtMaster ? own : OtherListener(own, _options.Address, _options.Cluster.Port);
-        var master = Url(masterHost);
+        var isAtMaster = services.IsAtMaster;
+        var urls = services.Urls;
+        var master =
+            WebUtility.HtmlEncode(isAtMaster ? urls.OfRequest(context) : urls.OfMaster(context));
         var isLive = !isAtMaster || _options.IsControlHere;
         var nonce = Guid.NewGuid().ToString("N");
-        var linkRoot = isAtMaster ? "" : master;
+        var linkRoot = isAtMaster ? Here : master;
 
         // The web page shows cluster statistics only if the master serves them without
         // authentication.
@@ -39,7 +36,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             ["mode"] = isLive ? "live" : "still",
             ["version"] = WebUtility.HtmlEncode(services.Version),
             ["master"] = master,
-            ["notice"] = isLive ? "" : WhyNotLive(own),
+            ["notice"] = isLive ? "" : WhyNotLive(context),
             ["figures"] = showsFigures ? await FiguresAsync() : "",
             ["control"] = isLive ? ControlRows() : "",
             ["reading"] = Rows(linkRoot, isForReading: true),
@@ -56,21 +53,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
             Encoding.UTF8.GetBytes(page));
     }
 
-    private string Url(HostString host) =>
-        WebUtility.HtmlEncode($"{_options.Tls.Scheme}://{host.Value}");
-
-    /// <summary>The host and port of the mock's other listener (master or control API), as seen by
-    /// a client of this listener.</summary>
-    private HostString OtherListener(HostString own, IPAddress address, int port)
-    {
-        var isWildcard = address.Equals(IPAddress.Any) || address.Equals(IPAddress.IPv6Any);
-        var sharesAddress = _options.Address.Equals(_options.ControlAddress ?? _options.Address);
-        var hasSameName = isWildcard || sharesAddress;
-        var host = hasSameName && own.Host.Length > 0 ? own.Host : $"{address}";
-        return new HostString(host, port);
-    }
-
-    private string WhyNotLive(HostString own)
+    private string WhyNotLive(HttpContext context)
     {
         if (!_options.IsControlEnabled)
         {
@@ -79,14 +62,7 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         }
 
         const string Moved = "The control API has its own listener, and the live page is there";
-        var port = _options.ControlPort ?? _options.Port;
-        var picksFreePort = port <= 0;
-        if (picksFreePort)
-        {
-            return $"{Moved}. The mock names its address when it starts.";
-        }
-
-        var url = Url(OtherListener(own, _options.ControlAddress ?? _options.Address, port));
+        var url = WebUtility.HtmlEncode(services.Urls.OfControl(context));
         return $"{Moved}: <a href=\"{url}/\">{url}</a>";
     }
 
@@ -107,10 +83,10 @@ internal sealed class PageEndpoint(EndpointServices services, bool isAtMaster)
         $"<li><b>{count.ToString("N0", CultureInfo.InvariantCulture)}</b>{name}</li>\n";
 
     private static string ControlRows() =>
-        Link("", $"{ControlEndpoint.Path}/openapi.json", "The control API, for programs.")
-        + Link("", $"{ControlEndpoint.Path}/actions", "All actions.")
-        + Link("", $"{ControlEndpoint.Path}/state", "The state of the mock.")
-        + Link("", $"{ControlEndpoint.Path}/journal", "What happened so far.");
+        Link(Here, $"{ControlEndpoint.Path}/openapi.json", "The control API, for programs.")
+        + Link(Here, $"{ControlEndpoint.Path}/actions", "All actions.")
+        + Link(Here, $"{ControlEndpoint.Path}/state", "The state of the mock.")
+        + Link(Here, $"{ControlEndpoint.Path}/journal", "What happened so far.");
 
     private static string Rows(string root, bool isForReading)
     {

@@ -206,6 +206,7 @@ internal static class RunCommand
             LogFile = settings.Log.File,
             ServedLog = loggers.Served,
             BeginsRecordLater = true,
+            Differences = [.. Announcement.DescribeDifferences(settings)],
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
             Tls = settings.Server.Tls.WithLastingAuthority(folder),
         };

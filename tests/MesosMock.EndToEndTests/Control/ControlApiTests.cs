@@ -261,7 +261,9 @@ public sealed class ControlApiTests
         using var other = await http.GetAsync(
             new Uri($"http://{master.ControlEndPoint}/version"));
 
-        Assert.Equal(404, (await raw.ReadResponseAsync()).Status);
+        var referral = await raw.ReadResponseAsync();
+        Assert.Equal(421, referral.Status);
+        Assert.Contains($"the control API is at http://{master.ControlEndPoint}/", referral.Body);
         Assert.Equal(HttpStatusCode.OK, there.StatusCode);
         Assert.Equal(HttpStatusCode.NotFound, other.StatusCode);
     }

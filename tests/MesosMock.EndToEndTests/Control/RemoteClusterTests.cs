@@ -167,6 +167,27 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
+    public async Task A_remote_console_marks_its_picture_as_stale_on_a_dead_link()
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync();
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        var port = ((IPEndPoint)listener.LocalEndpoint).Port;
+        await using var looker = Looker.At(port);
+        using var near = await listener.AcceptTcpClientAsync();
+        using var far = new TcpClient("127.0.0.1", master.Port);
+        using var link = new CancellationTokenSource();
+        _ = near.GetStream().CopyToAsync(far.GetStream(), link.Token);
+        _ = far.GetStream().CopyToAsync(near.GetStream(), link.Token);
+        await looker.UntilAsync(view => view.Agents.Count > 0);
+
+        await link.CancelAsync();
+
+        await looker.UntilProblemAsync(
+            $"this picture is stale: http://127.0.0.1:{port} does not answer");
+    }
+
+    [Fact]
     public async Task A_remote_console_reports_that_its_server_is_not_a_MesosMock()
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
@@ -174,7 +195,8 @@ public sealed class RemoteClusterTests
         var port = ((IPEndPoint)listener.LocalEndpoint).Port;
         await using var looker = Looker.At(port);
         var told = looker.UntilProblemAsync(
-            $"http://127.0.0.1:{port} is not a MesosMock; trying again in 1 s");
+            $"http://127.0.0.1:{port} is not a MesosMock (HTTP 404); a proxy is the likely cause; "
+            + "trying again in 1 s");
 
         while (!told.IsCompleted)
         {

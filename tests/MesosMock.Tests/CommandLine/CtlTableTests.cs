@@ -15,7 +15,8 @@ public sealed class CtlTableTests
         var context = new CommandContext(() => Stream.Null, output, output, null!); // runs no mock
         var json = $$"""{"frameworks":[{"id":"{{Master}}-0000"},{"id":"{{id}}"}]}""";
 
-        new CtlPrinter(context, IsJson: false).Print(new("frameworks", null), new(200, json, null));
+        new CtlPrinter(context, IsJson: false, _ => "")
+            .Print(new("frameworks", null), new(200, json, null));
 
         Assert.EndsWith($" {expected}", output.ToString().TrimEnd());
     }
@@ -27,7 +28,8 @@ public sealed class CtlTableTests
         var context = new CommandContext(() => Stream.Null, output, output, null!); // runs no mock
         const string Json = """{"tasks":[{"id":"订单","n":1},{"id":"q\u0301\u200b","n":2}]}""";
 
-        new CtlPrinter(context, IsJson: false).Print(new("tasks", null), new(200, Json, null));
+        new CtlPrinter(context, IsJson: false, _ => "")
+            .Print(new("tasks", null), new(200, Json, null));
 
         Assert.Equal("tasks: 2\n  ID    N\n  订单  1\n  q\u0301     2\n", output.ToString());
     }

@@ -24,6 +24,8 @@ internal sealed class EndpointHarness : IDisposable
         _loop = new ClusterLoop(cluster.Cluster, clock, hub, fault, null);
         var services = new EndpointServices
         {
+            ClusterId = "cluster",
+            Urls = new(new()),
             Loop = _loop,
             Hub = hub,
             Streams = new(TimeSpan.FromSeconds(15), 1 << 20, time, fault, NullLogger.Instance)

@@ -36,6 +36,7 @@ public sealed class ControlClientTests
         await control.WaitAsync("count(agent(*)) == 2");
         await control.JudgeRecoveryAsync(null, null, 0, CancellationToken.None);
         await control.GetOpenApiAsync();
+        await control.ConnectAsync(CancellationToken.None);
         await foreach (var entry in control.StreamJournalAsync())
         {
             Assert.Equal(1, entry.Sequence);
@@ -89,7 +90,8 @@ public sealed class ControlClientTests
         var error = await Assert.ThrowsAsync<ControlException>(() => control.GetStateAsync());
 
         Assert.Equal(
-            "no control API at http://mock/mesosmock/v1/ (HTTP 404); check the address",
+            "HTTP 404 from http://mock/mesosmock/v1/ is not an answer of mesosmock; a proxy is the "
+                + "likely cause: check its path and its time limits",
             error.Message);
     }
 

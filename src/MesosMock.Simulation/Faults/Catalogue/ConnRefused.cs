@@ -2,6 +2,8 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class ConnRefused : MasterFault
 {
+    public const string Id = "conn.refused";
+
     // The fault that refuses connections expires by default, since it may lock out the client that
     // would heal it.
     private static readonly TypedParameter<DurationDistribution?> Lasts =
@@ -9,7 +11,7 @@ internal sealed class ConnRefused : MasterFault
 
     public override FaultDefinition Definition => new()
     {
-        Id = "conn.refused",
+        Id = Id,
         Rank = 75,
         Title = "Connections are refused",
         Keywords = "connection refused, ECONNREFUSED, master down, master outage",
@@ -25,6 +27,9 @@ internal sealed class ConnRefused : MasterFault
     };
 
     protected override TypedParameter<DurationDistribution?> Duration => Lasts;
+
+    public static bool IsEndless(FaultOptions rule) => rule.For is null && rule.Parameters
+        .Any(given => given.Key == "lasts" && DurationText.IsNone(given.Value));
 
     public override Blocks BlocksNow(Framework framework) =>
         IsActing ? Blocks.All : Blocks.Nothing;

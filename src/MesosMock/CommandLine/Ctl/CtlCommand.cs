@@ -89,7 +89,7 @@ internal static class CtlCommand
         }
 
         var sender = new CtlSender(client, TimeProvider.System);
-        var printer = new CtlPrinter(context, parsed.IsJson);
+        var printer = new CtlPrinter(context, parsed.IsJson, client.DescribeForeign);
         try
         {
             if (parsed.Words.Count > 0)

@@ -3,11 +3,9 @@ using System.Text.Json;
 
 namespace MesosMock.CommandLine;
 
-internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
+internal sealed record CtlPrinter(
+    CommandContext Context, bool IsJson, Func<int, string> DescribeForeign)
 {
-    /// <summary>Maximum length of an unknown response that is printed.</summary>
-    private const int ExcerptMax = 200;
-
     /// <summary>The number of journal entries that the control API sends if no limit is
     /// given.</summary>
     private const int EntriesShown = 1000;
@@ -164,7 +162,8 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
 
     private int PrintWith(ControlResponse answer, Action<JsonElement> print)
     {
-        if (IsJson)
+        var isOurs = answer.IsObject || answer is { IsGood: true, Text: "" };
+        if (IsJson && isOurs)
         {
             Context.Output.WriteLine(answer.Text.TrimEnd('\n'));
             var isLineOfScript = Place != CommandLineProgram.Name;
@@ -197,14 +196,7 @@ internal sealed record CtlPrinter(CommandContext Context, bool IsJson)
         catch (Exception error) when (error is JsonException or KeyNotFoundException)
         {
             // Another server, or a mock without a control API, listens at this address.
-            var message = $"{Place}: no control API at this address (HTTP {answer.Status})";
-            var firstLine = answer.Text.Split('\n', 2)[0].Trim();
-            if (firstLine.Length is > 0 and <= ExcerptMax)
-            {
-                message += $": {SafeText.Of(firstLine)}";
-            }
-
-            Context.Error.WriteLine(message);
+            Context.Error.WriteLine($"{Place}: {DescribeForeign(answer.Status)}");
         }
 
         return ExitCodes.Refused;

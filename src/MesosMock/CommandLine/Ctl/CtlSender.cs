@@ -1,11 +1,10 @@
-using System.Net.Sockets;
 using System.Text.Json.Nodes;
 
 namespace MesosMock.CommandLine;
 
 /// <summary>Sends the requests of one <c>ctl</c>. If the first one is a wait, it also waits for a
-/// mock that is still starting. Later, a refused connection means that the mock has ended.
-/// </summary>
+/// mock that is still starting. Later, a refused connection means that the mock has ended, unless
+/// a fault may be the reason.</summary>
 internal sealed class CtlSender(ControlClient client, TimeProvider time)
 {
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
@@ -14,12 +13,22 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
     private static readonly TimeSpan TimeoutDefault = TimeSpan.FromSeconds(30);
 
     private bool _hasSent;
+    private bool _hasRefusedConnections;
 
     /// <exception cref="HttpRequestException">The mock cannot be reached.</exception>
     public Task<ControlResponse> SendAsync(CtlRequest request, CancellationToken cancellationToken)
     {
         var isFirst = !_hasSent;
         _hasSent = true;
+
+        // Only these lines wait for a closed port, so that a wrong address is reported at once.
+        var action = request.IsAction ? ActionLines.Parse($"{request.Body?["action"]}") : null;
+        client.Session ??= new(time);
+        client.Session.WaitsOutRefusals =
+            _hasRefusedConnections || action?.Action.Info.Name == ClusterActions.Reset;
+        _hasRefusedConnections |=
+            action is not null && AddFault.FindOptions(action)?.Fault == ConnRefused.Id;
+
         var waitsForStart = isFirst && request.IsWait;
         if (waitsForStart)
         {
@@ -32,9 +41,6 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
 
         return client.SendAsync(request.Path, request.Body, cancellationToken);
     }
-
-    private static bool IsConnectionRefused(HttpRequestException error) =>
-        error.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
 
     private static bool TryReadTimeout(JsonObject body, out TimeSpan timeout)
     {
@@ -64,7 +70,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
             {
                 return await client.SendAsync(CtlQuery.Wait, body, cancellationToken);
             }
-            catch (HttpRequestException error) when (IsConnectionRefused(error))
+            catch (HttpRequestException error) when (TestSession.IsRefused(error))
             {
                 // Retrying is safe: nothing listens yet, so no mock has seen the request.
                 await Task.Delay(RetryInterval, time, cancellationToken);

@@ -1,0 +1,100 @@
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Control;
+
+/// <summary>Keeps the fault <c>conn.refused</c> from locking tests out of a control API that shares
+/// the master's port. A failed test heals nothing, and simulated time may stand still.</summary>
+internal sealed class LockOutGuard(EndpointServices services)
+{
+    /// <summary>The real time for which a refusal may keep all tests out.</summary>
+    public const int SecondsMax = 30;
+
+    private const string Remedy = "[control] port keeps the control API open";
+
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _lock = new();
+    private ITimer? _timer;
+    private int _requests;
+    private int _secondsLockedOut;
+
+    /// <summary>Refuses an endless refusal to a test that keeps no connection over which it could
+    /// heal that.</summary>
+    /// <returns>Null for any other action.</returns>
+    public static async Task<ControlAnswer?> RefuseAsync(
+        HttpContext context, EndpointServices services, string line)
+    {
+        var isLastRequest = context.Request.Headers.Connection is [{ } value]
+            && value.Equals("close", StringComparison.OrdinalIgnoreCase);
+        if (!services.IsAtMaster || !SharedCluster.IsNamedIn(context) || !isLastRequest
+            || ActionLineParser.Parse(line, out var parsed) is not null || parsed is null
+            || AddFault.FindOptions(parsed) is not { Fault: ConnRefused.Id } rule)
+        {
+            return null;
+        }
+
+        var isEndless = ConnRefused.IsEndless(rule)
+            || await services.Loop.ReadAsync(cluster => cluster.Simulator.Clock.IsPaused);
+        return isEndless
+            ? ControlAnswer.Refuse(
+                StatusCodes.Status409Conflict,
+                "this refusal would not end, and would lock the test out; give it an end and let "
+                    + $"time run; {Remedy}")
+            : null;
+    }
+
+    public async Task<ControlAnswer?> FollowAsync(Func<Task<ControlAnswer?>> requestOfTest)
+    {
+        Count(+1);
+        try
+        {
+            return await requestOfTest();
+        }
+        finally
+        {
+            Count(-1);
+        }
+    }
+
+    private void Count(int requests)
+    {
+        lock (_lock)
+        {
+            _requests += requests;
+            _secondsLockedOut = 0;
+            if (_timer is null)
+            {
+                _timer = services.Streams.Time.CreateTimer(OnSecond, null, Interval, Interval);
+                services.Stopping.Register(_timer.Dispose);
+            }
+        }
+    }
+
+    private void OnSecond(object? state)
+    {
+        lock (_lock)
+        {
+            var isLockedOut = _requests == 0 && services.Loop.Masters.Faults.PortOutages > 0;
+            _secondsLockedOut = isLockedOut ? _secondsLockedOut + 1 : 0;
+            if (_secondsLockedOut != SecondsMax)
+            {
+                return;
+            }
+        }
+
+        _ = HealAsync(); // the loop reports its own errors
+    }
+
+    private async Task HealAsync()
+    {
+        services.Logger.RefusalHealed(SecondsMax, Remedy);
+        var numbers = await services.Loop.ReadAsync(cluster => cluster.Simulator.Faults.Rules
+            .Where(rule => rule.Definition.Id == ConnRefused.Id)
+            .Select(rule => rule.Number)
+            .ToList());
+        foreach (var number in numbers)
+        {
+            await services.Loop.PostAsync(new Command.Act($"fault heal {number}"));
+        }
+    }
+}

@@ -1,0 +1,38 @@
+using System.Net;
+using Microsoft.AspNetCore.Http;
+
+namespace MesosMock.Server.Endpoints;
+
+/// <summary>The URLs of the master and of a control API with a port of its own, as a client of the
+/// other one sees them.</summary>
+internal sealed class ListenerUrls(MasterServerOptions options)
+{
+    /// <summary>The port that the control API has got; null before it is bound.</summary>
+    public int? ControlPort { get; set; }
+
+    /// <summary>The client's Host header gives the correct address even behind a port mapping.
+    /// </summary>
+    public string OfRequest(HttpContext context) => UrlOf(HostOf(context));
+
+    public string OfMaster(HttpContext context) =>
+        OfOther(context, options.Address, options.Cluster.Port);
+
+    public string OfControl(HttpContext context) => OfOther(
+        context,
+        options.ControlAddress ?? options.Address,
+        ControlPort ?? options.ControlPort ?? options.Port);
+
+    private static HostString HostOf(HttpContext context) => context.Request.Host.HasValue
+        ? context.Request.Host
+        : new HostString($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
+
+    private string UrlOf(HostString host) => $"{options.Tls.Scheme}://{host.Value}";
+
+    private string OfOther(HttpContext context, IPAddress address, int port)
+    {
+        var own = HostOf(context).Host;
+        var sharesAddress = options.Address.Equals(options.ControlAddress ?? options.Address);
+        var hasSameName = UrlHost.IsWildcard(address) || sharesAddress;
+        return UrlOf(new HostString(hasSameName && own.Length > 0 ? own : $"{address}", port));
+    }
+}

@@ -1,0 +1,211 @@
+using System.Net;
+using MesosMock.EndToEndTests.Executable;
+using MesosMock.Server.Control;
+using MesosMock.Testing;
+
+namespace MesosMock.EndToEndTests.Control;
+
+/// <summary>One test cannot spoil the next in silence, and any URL of a mock leads to that mock.
+/// </summary>
+public sealed class SharedMockTests
+{
+    private const string Endless = "fault add conn.refused lasts=never";
+
+    private static readonly MockClusterOptions Patient = new() { Patience = Patience.Max };
+
+    [Fact]
+    public async Task After_a_foreign_reset_no_check_passes_until_the_tests_own_reset()
+    {
+        await using var mock = await MockCluster.StartAsync();
+        await using var first = await MockCluster.ConnectAsync(mock.Url, Patient);
+        await using var second = await MockCluster.ConnectAsync(mock.Url, Patient);
+
+        await second.ResetAsync();
+
+        Func<Task>[] calls =
+        [
+            () => first.ExpectNoFindingsAsync(),
+            () => first.ExpectNeverAsync("call(KILL)", TimeSpan.Zero),
+            () => first.ExpectSteadyAsync(),
+            () => first.AddAgentsAsync(),
+        ];
+        foreach (var call in calls)
+        {
+            var refusal = await Assert.ThrowsAsync<ControlException>(call);
+            Assert.Contains("must run one at a time", refusal.Message);
+        }
+
+        await second.ExpectNoFindingsAsync();
+        await first.ResetAsync();
+        await first.ExpectNoFindingsAsync();
+    }
+
+    [Fact]
+    public async Task A_reset_and_a_report_name_the_values_of_an_earlier_expect_set()
+    {
+        await using var mock = await MockCluster.StartAsync();
+        await mock.ActAsync("expect set replicas=5 gang_size=auto");
+        await using var next = await MockCluster.ConnectAsync(mock.Url, Patient);
+
+        var reset = await next.ResetAsync();
+        var failure = await Assert.ThrowsAsync<ExpectationException>(
+            () => next.WaitForAsync("call(KILL)", TimeSpan.Zero));
+        await next.ActAsync("expect set replicas=auto kind=auto");
+
+        Assert.Contains("\"expect set replicas=5 kind=service\" still holds", reset.Warning);
+        Assert.Matches("note: +\"expect set replicas=5", failure.Message);
+        Assert.Null((await next.ResetAsync()).Warning);
+    }
+
+    [Fact]
+    public async Task Requests_during_resets_wait_for_the_fresh_cluster()
+    {
+        await using var mock = await MockCluster.StartAsync();
+        var resets = ResetAsync();
+        var statuses = new HashSet<int>();
+
+        while (!resets.IsCompleted)
+        {
+            using var connection = new RawConnection(mock.Url.Port);
+            connection.Send("GET /state HTTP/1.1\r\nHost: localhost\r\n\r\n");
+            statuses.Add((await connection.ReadResponseAsync()).Status);
+        }
+
+        await resets;
+        Assert.Equal([200], statuses);
+
+        async Task ResetAsync()
+        {
+            for (var i = 0; i < 10; i++)
+            {
+                await mock.ResetAsync();
+            }
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_next_test_waits_out_a_refusal_of_connections(bool usesCtl)
+    {
+        await using var mock = await MockCluster.StartAsync();
+        await mock.ActAsync("fault add conn.refused lasts=1s");
+        await mock.WaitForAsync("fault(conn.refused)", Patience.Max);
+
+        if (usesCtl)
+        {
+            var reset = await MockCommand.RunAsync("ctl", "--url", $"{mock.Url}", "cluster reset");
+            Assert.Equal(0, reset.ExitCode);
+            return;
+        }
+
+        await using var next = await MockCluster.ConnectAsync(mock.Url, Patient);
+        Assert.NotEmpty((await next.GetStateAsync()).Agents);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task The_mock_ends_a_refusal_only_if_it_keeps_a_test_out(bool isTest)
+    {
+        await using var master = await OwnMaster.StartAsync();
+        using var client = new ControlClient(new($"http://127.0.0.1:{master.Port}"));
+        client.Session = isTest ? new(TimeProvider.System) : null;
+        await client.ActAsync("time pause");
+        await client.ActAsync(Endless);
+        await client.ActAsync("time step 1ms");
+
+        master.Clock.Advance(TimeSpan.FromSeconds(LockOutGuard.SecondsMax));
+
+        var rule = Assert.Single(await client.GetFaultsAsync());
+        Assert.Equal(isTest, rule.State == "healed");
+    }
+
+    [Theory]
+    [InlineData(Endless, "heal", 409)]
+    [InlineData("fault add conn.refused", "time pause", 409)]
+    [InlineData("fault add conn.refused", "heal", 200)]
+    [InlineData($"{Endless} --for 2s", "heal", 200)]
+    public async Task A_test_without_a_lasting_connection_gets_no_endless_refusal(
+        string line, string before, int status)
+    {
+        await using var master = await OwnMaster.StartAsync();
+        await master.Control.DoAsync(before);
+        using var connection = new RawConnection(master.Port);
+        connection.Send("GET /mesosmock/v1/connect HTTP/1.1\r\nHost: localhost\r\n\r\n");
+        var cluster = (await connection.ReadResponseAsync()).Header(SharedCluster.Header);
+
+        connection.Send(
+            "POST",
+            "/mesosmock/v1/actions",
+            $$"""{"action":"{{line}}"}""",
+            "Content-Type: application/json",
+            "Connection: close",
+            $"{SharedCluster.Header}: {cluster}");
+
+        Assert.Equal(status, (await connection.ReadResponseAsync()).Status);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_test_finds_both_ports_from_either(bool isAtMaster)
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync(
+            options => options with { ControlAddress = IPAddress.Loopback, ControlPort = 0 });
+        var port = isAtMaster ? master.Port : master.ControlEndPoint!.Port;
+
+        await using var cluster = await MockCluster.ConnectAsync(new($"http://127.0.0.1:{port}"));
+
+        await cluster.ActAsync(Endless);
+        Assert.Equal($"http://127.0.0.1:{master.Port}/api/v1/scheduler", $"{cluster.SchedulerUrl}");
+    }
+
+    [Theory]
+    [InlineData("/api/v1/scheduler")]
+    [InlineData("/master/state?jsonp=x")]
+    [InlineData("/mesosmock/v1/")]
+    [InlineData("/#agents")]
+    public async Task A_path_of_the_mock_in_its_URL_is_no_prefix(string path)
+    {
+        await using var mock = await MockCluster.StartAsync();
+
+        await using var cluster = await MockCluster.ConnectAsync(new(mock.Url, path));
+
+        await cluster.AddAgentsAsync();
+        Assert.Equal(mock.SchedulerUrl, cluster.SchedulerUrl);
+    }
+
+    [Fact]
+    public async Task A_prefix_that_no_proxy_has_removed_changes_nothing()
+    {
+        await using var mock = await MockCluster.StartAsync();
+
+        var (code, _, errors) =
+            await MockCommand.RunAsync("ctl", "--url", $"{mock.Url}b/", "agents add");
+
+        Assert.Equal(1, code);
+        Assert.Contains("this mock has no path /b;", errors);
+        Assert.Equal(2, (await mock.GetStateAsync()).Agents.Count);
+    }
+
+    [Fact]
+    public async Task An_address_without_a_scheme_is_refused_with_the_right_form()
+    {
+        var error = await Assert.ThrowsAsync<ArgumentException>(
+            () => MockCluster.ConnectAsync(new("localhost:5050")));
+
+        Assert.Contains("use http://HOST:PORT", error.Message);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
+    public async Task Only_a_mock_without_like_mesos_warns_a_test_that_connects()
+    {
+        await using var plain = await MockProcess.StartAsync();
+        await using var alike = await MockProcess.StartAsync("--like-mesos");
+
+        Assert.Contains("--like-mesos changes", (await plain.Control.ReadAsync("connect")).Text);
+        Assert.Contains("\"warnings\":[]", (await alike.Control.ReadAsync("connect")).Text);
+    }
+}
