@@ -18,6 +18,9 @@ internal sealed class RemoteCluster
     // test that lives only seconds.
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
+    // A slow mock may still answer, so the request goes on while the picture is marked.
+    private static readonly TimeSpan StaleTime = TimeSpan.FromSeconds(4);
+
     // The timeout is long, since an action may advance simulated time by a large amount.
     private static readonly TimeSpan ActionTimeout = TimeSpan.FromMinutes(2);
 
@@ -196,11 +199,15 @@ internal sealed class RemoteCluster
             while (true)
             {
                 feed.Described = Described;
-                var snapshot = await feed.NextAsync(_stop.Token).ConfigureAwait(false);
+                var next = feed.NextAsync(_stop.Token);
+                await MarkIfStaleAsync(next).ConfigureAwait(false);
+                var snapshot = await next.ConfigureAwait(false);
                 _actions.Known = snapshot.Actions;
                 ApplySnapshot(snapshot, feed.Run);
                 ReportProblem(feed.Mismatch);
-                await _checks.RefreshAsync(_snapshots, _stop.Token).ConfigureAwait(false);
+                var checks = _checks.RefreshAsync(_snapshots, _stop.Token);
+                await MarkIfStaleAsync(checks).ConfigureAwait(false);
+                await checks.ConfigureAwait(false);
                 await Task.Delay(Interval, _time, _stop.Token).ConfigureAwait(false);
             }
         }
@@ -214,6 +221,17 @@ internal sealed class RemoteCluster
         {
             // The mock has stopped, or is too slow to work with.
             return _address.Explain(error);
+        }
+    }
+
+    /// <summary>A dead link gives no error, and the last picture would look live.</summary>
+    private async Task MarkIfStaleAsync(Task request)
+    {
+        await request.WaitAsync(StaleTime, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!request.IsCompleted && Newest is not null)
+        {
+            ReportProblem($"this picture is stale: {_address.Text} does not answer");
         }
     }
 
