@@ -60,6 +60,9 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
     /// <summary>The version of each agent that reports one.</summary>
     public List<string?> Versions { get; } = [];
 
+    /// <inheritdoc cref="AgentTotals.NoteDifferences"/>
+    public void NoteDifferences() => _resources.Totals.NoteDifferences(notes);
+
     public SavedAgent Read(JsonElement agent)
     {
         var saved = new SavedAgent();

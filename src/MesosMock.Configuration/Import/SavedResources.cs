@@ -27,6 +27,8 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     // it.
     private readonly HashSet<string> _noted = [];
 
+    public AgentTotals Totals { get; } = new();
+
     /// <summary>Returns an agent's resources in the configuration's format, and the dynamic
     /// reservations and volumes made from them.</summary>
     /// <param name="agent">The agent.</param>
@@ -36,7 +38,13 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     {
         _noted.Clear();
         var keepsDynamic = isForRun && hasId;
-        var supported = ReadTotal(agent)
+        var all = ReadTotal(agent);
+        if (all.Count == 0)
+        {
+            Note("no resources in the file");
+        }
+
+        var supported = all
             .Select(resource => Simplify(resource, keepsDynamic))
             .OfType<Resource>();
         var total = ResourceSet.FromWire([.. supported]);
@@ -51,14 +59,14 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
     /// <summary>Returns the resources of a task or an executor.</summary>
     /// <param name="resources">A list, or sums.</param>
     /// <param name="role">The role that the resources are allocated to, if the list names
-    /// none.</param>
+    /// none; null for the role of the framework.</param>
     public Repeated<Resource> ReadForTask(JsonElement resources, string? role)
     {
         _noted.Clear();
         var all = resources.ValueKind == JsonValueKind.Array
             ? Read(resources)
             : ReadSumsOfRole("*", resources.MembersOf());
-        var defaultAllocation = new ResourceAllocationInfo { Role = role ?? "*" };
+        var defaultAllocation = role is null ? null : new ResourceAllocationInfo { Role = role };
         var allocated = new List<Resource>();
         foreach (var resource in all)
         {
@@ -72,25 +80,61 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         return [.. allocated];
     }
 
-    /// <summary>Reads an agent's resources from the most detailed field that it has.</summary>
+    /// <summary>Reads an agent's resources from the most detailed fields that it has, and fits them
+    /// to its total.</summary>
     private List<Resource> ReadTotal(JsonElement agent)
     {
+        var declared = agent.Find("agent_info")?.Find("resources");
         if (agent.Find("total_resources") is { } total)
         {
-            return Read(total);
+            // Resource providers add to what an agent has declared.
+            return Totals.FillUp(Read(total), Read(declared ?? default));
         }
 
-        if (agent.Find("unreserved_resources_full") is { } unreserved)
+        var unreserved = ReadUnreserved(agent);
+        if (unreserved is null && declared is not null)
         {
-            return [.. Read(unreserved), .. ReadReserved(agent)];
+            return Read(declared.Value);
         }
 
-        if (agent.Find("agent_info")?.Find("resources") is { } declared)
+        var reserved = ReadReserved(agent);
+        var sums = MembersOf(agent, "resources");
+        if (unreserved is null && reserved.Count == 0)
         {
-            return Read(declared);
+            // Before Mesos 1.0 not all sums were reported by role.
+            return [.. ReadSumsOfRole("*", sums)];
         }
 
-        return ReadSums(agent);
+        // A sum that cannot be read is no reason to refuse its parts.
+        var readable = sums.Where(sum => !IsRevocable(sum.Name))
+            .Select(sum => ParseSum(sum.Name, "*", sum.Value))
+            .Where(sum => sum.Error is null)
+            .SelectMany(sum => sum.Resources);
+        return Totals.Fit([.. unreserved ?? [], .. reserved], [.. readable]);
+    }
+
+    /// <returns>Null if the file does not tell which resources are unreserved.</returns>
+    private List<Resource>? ReadUnreserved(JsonElement agent)
+    {
+        if (agent.Find("unreserved_resources_full") is { } list)
+        {
+            return Read(list);
+        }
+
+        return agent.Find("unreserved_resources") is { } sums
+            ? [.. ReadSumsOfRole("*", sums.MembersOf())]
+            : null;
+    }
+
+    private List<Resource> ReadReserved(JsonElement agent)
+    {
+        var lists = MembersOf(agent, "reserved_resources_full")
+            .Where(role => role.Value.ItemsOf().Any())
+            .ToList();
+        var fromSums = MembersOf(agent, "reserved_resources")
+            .ExceptBy(lists.Select(role => role.Name), role => role.Name)
+            .SelectMany(role => ReadSumsOfRole(role.Name, role.Value.MembersOf()));
+        return [.. lists.SelectMany(role => Read(role.Value)), .. fromSums];
     }
 
     private static JsonElement.ObjectEnumerator MembersOf(JsonElement element, string name) =>
@@ -113,9 +157,6 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         return resources;
     }
 
-    private static List<Resource> ReadReserved(JsonElement agent) =>
-        [.. MembersOf(agent, "reserved_resources_full").SelectMany(role => Read(role.Value))];
-
     private void Note(string text)
     {
         if (_noted.Add(text))
@@ -124,50 +165,34 @@ internal sealed class SavedResources(ImportNotes notes, string noun, bool isForR
         }
     }
 
-    /// <summary>Reads an agent's summed resources. Before Mesos 1.0 not all were reported by
-    /// role.</summary>
-    private List<Resource> ReadSums(JsonElement agent)
-    {
-        if (agent.Find("unreserved_resources") is not { } unreserved)
-        {
-            return [.. ReadSumsOfRole("*", MembersOf(agent, "resources"))];
-        }
-
-        var reserved = ReadReserved(agent);
-        var resources = ReadSumsOfRole("*", unreserved.MembersOf()).ToList();
-        if (reserved.Count > 0)
-        {
-            return [.. resources, .. reserved];
-        }
-
-        foreach (var role in MembersOf(agent, "reserved_resources"))
-        {
-            resources.AddRange(ReadSumsOfRole(role.Name, role.Value.MembersOf()));
-        }
-
-        return resources;
-    }
-
     private IEnumerable<Resource> ReadSumsOfRole(string role, IEnumerable<JsonProperty> sums) =>
         sums.SelectMany(sum => ReadSum(sum.Name, role, sum.Value));
 
     private List<Resource> ReadSum(string name, string role, JsonElement value)
     {
-        if (name.EndsWith(RevocableSuffix, StringComparison.Ordinal))
+        if (IsRevocable(name))
         {
             Note("revocable resources left out");
             return [];
         }
 
-        var text = value.Text() ?? value.GetRawText();
-        var (resources, error) = ResourceSetText.Read($"{name}({role}):{text}");
+        var (resources, error) = ParseSum(name, role, value);
         if (error is not null)
         {
-            throw new FormatException($"has {name} of {text}: {error}");
+            throw new FormatException($"has {name} of {TextOf(value)}: {error}");
         }
 
         return resources;
     }
+
+    private static bool IsRevocable(string name) =>
+        name.EndsWith(RevocableSuffix, StringComparison.Ordinal);
+
+    private static (List<Resource> Resources, string? Error) ParseSum(
+        string name, string role, JsonElement value) =>
+        ResourceSetText.Read($"{name}({role}):{TextOf(value)}");
+
+    private static string TextOf(JsonElement value) => value.Text() ?? value.GetRawText();
 
     /// <summary>
     /// Turns a resource into one that the mock can have. No flag of an agent takes dynamic

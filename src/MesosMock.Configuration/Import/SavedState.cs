@@ -107,7 +107,8 @@ internal sealed class SavedStateReader
     public SavedState Read()
     {
         _json.ReadObject(ReadMember);
-        var running = _tasks?.FinishInParts() ?? [];
+        _agents.NoteDifferences();
+        var running = _tasks?.FinishInParts(_state.Agents) ?? [];
         var checkpointed = _agents.Checkpointed
             .Chunk(SavedTasks.PartMax)
             .Select(part => new GetStateResponse { GetAgents = new() { Agents = [.. part] } });

@@ -32,11 +32,15 @@ internal sealed class SavedTasks(ImportNotes notes)
     private readonly List<TaskRecord> _tasks = [];
 
     /// <summary>
-    /// Drops frameworks without tasks and tasks without a framework, and returns the rest in parts:
-    /// the frameworks come first, then their tasks.
+    /// Drops frameworks without tasks and tasks without an agent or a framework, and returns the
+    /// rest in parts: the frameworks come first, then their tasks.
     /// </summary>
-    public IReadOnlyList<GetStateResponse> FinishInParts()
+    public IReadOnlyList<GetStateResponse> FinishInParts(IEnumerable<SavedAgent> agents)
     {
+        var agentIds = agents.Select(agent => agent.Id).Where(id => id.Length > 0).ToHashSet();
+        var homelessCount = _tasks.RemoveAll(task => !agentIds.Contains(task.AgentId.Value));
+        notes.Add(Noun, "left out, as its agent is not in the file", homelessCount);
+
         var idsWithTasks = _tasks.Select(task => task.FrameworkId).ToHashSet();
         var kept = _frameworks
             .Where(framework => idsWithTasks.Contains(framework.Id ?? default))
