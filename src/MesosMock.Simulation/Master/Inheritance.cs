@@ -112,7 +112,7 @@ internal sealed class Inheritance(Simulator simulator)
         }
 
         var role = RoleOf(record, framework);
-        if (FindFree(record.Resources, role, agent) is not { } resources)
+        if (FindFree(record.Resources, role, agent, ResourceSet.Empty) is not { } resources)
         {
             simulator.Warn($"Task {record.TaskId.Value} is left out: agent {agent.Id.Value} has no "
                 + "room for it");
@@ -120,7 +120,7 @@ internal sealed class Inheritance(Simulator simulator)
         }
 
         var executor = record.ExecutorId is { Value.Length: > 0 } executorId
-            ? GetOrAddExecutor(framework, agent, executorId, role)
+            ? GetOrAddExecutor(framework, agent, executorId, role, resources)
             : null;
         var task = new ClusterTask
         {
@@ -162,7 +162,8 @@ internal sealed class Inheritance(Simulator simulator)
     private static Repeated<Resource> ToRefinedWire(ResourceSet resources, string role) =>
         resources.ToWire(new ResourceFormat(role, HasRefinement: true));
 
-    private Executor GetOrAddExecutor(Framework framework, Agent agent, ExecutorId id, string role)
+    private Executor GetOrAddExecutor(
+        Framework framework, Agent agent, ExecutorId id, string role, ResourceSet ofTask)
     {
         if (framework.Executors.TryGet((agent.Id, id), out var running))
         {
@@ -171,7 +172,14 @@ internal sealed class Inheritance(Simulator simulator)
 
         var info = _executors.GetValueOrDefault((framework.Id, agent.Id, id))
             ?? new() { ExecutorId = id, FrameworkId = framework.Id };
-        var resources = FindFree(info.Resources, role, agent) ?? ResourceSet.Empty;
+        var resources = FindFree(info.Resources, role, agent, ofTask.NonShared);
+        if (resources is null)
+        {
+            simulator.Warn($"The resources of executor {id.Value} are left out: agent "
+                + $"{agent.Id.Value} has no room for them");
+            resources = ResourceSet.Empty;
+        }
+
         var executor = new Executor
         {
             Framework = framework,
@@ -189,14 +197,15 @@ internal sealed class Inheritance(Simulator simulator)
     /// <summary>
     /// Finds free resources on the agent for a task from a saved state. Saved totals do not show
     /// which part is reserved, so any amount not free as unreserved is taken from the role's
-    /// reservations.
+    /// reservations. The promised resources are not taken yet, but do not count as free.
     /// </summary>
-    private ResourceSet? FindFree(Repeated<Resource> wanted, string role, Agent agent)
+    private ResourceSet? FindFree(
+        Repeated<Resource> wanted, string role, Agent agent, ResourceSet promised)
     {
         var found = ResourceSet.Empty;
         foreach (var resource in wanted)
         {
-            if (FindNextFree(resource, found, role, agent) is not { } next)
+            if (FindNextFree(resource, promised.Add(found), role, agent) is not { } next)
             {
                 return null;
             }

@@ -205,13 +205,34 @@ public sealed class RunningTaskTests
         Assert.Equal(2.5, cluster.Cluster.View.Agents.Single().Used.Cpus);
     }
 
+    [Theory]
+    [InlineData(1, 3.5, 0)]
+    [InlineData(0, 2.5, 1)]
+    public void An_imported_executor_does_not_take_the_resources_of_its_task(
+        int reserved, double used, int warnings)
+    {
+        var cluster = Start(out _, $$"""
+            {"slaves": [{"id": "S4", "hostname": "a", "unreserved_resources": {"cpus": 3},
+              "reserved_resources": {"db": {"cpus": {{reserved}} } } }],
+             "frameworks": [{"id": "F", "name": "f", "user": "u", "role": "db",
+               "executors": [{"executor_id": "e", "framework_id": "F", "slave_id": "S4",
+                 "resources": {"cpus": 1} }],
+               "tasks": [{"id": "t", "name": "t", "framework_id": "F", "slave_id": "S4",
+                 "executor_id": "e", "role": "db", "state": "TASK_RUNNING",
+                 "resources": {"cpus": 2.5} }]}]}
+            """);
+
+        Assert.Equal(used, cluster.Cluster.View.Agents.Single().Used.Cpus);
+        Assert.Equal(warnings, cluster.Warnings.Count(text => text.Contains("of executor e")));
+    }
+
     private static string Reserved(string name, int amount, string label, string more = "") => $$"""
         {"name": "{{name}}", "type": "SCALAR", "scalar": {"value": {{amount}} }, {{more}}
          "reservations": [{"type": "DYNAMIC", "role": "db",
            "labels": {"labels": [{"key": "id", "value": "{{label}}"}]} }]}
         """;
 
-    private static TestCluster Start(out IReadOnlyList<string> notes, string text = State)
+    internal static TestCluster Start(out IReadOnlyList<string> notes, string text = State)
     {
         using var file = new MemoryStream(Encoding.UTF8.GetBytes(text));
         var state = SavedState.Read(file, withTasks: true);
