@@ -56,6 +56,35 @@ internal sealed class Containers(Simulator simulator)
             : container;
     }
 
+    /// <summary>Makes up the id and the addresses that the container of a saved task lacks. Both
+    /// are optional (include/mesos/mesos.proto, ContainerStatus).</summary>
+    public ContainerStatus Complete(ContainerStatus saved, ClusterTask task)
+    {
+        var networks = saved.NetworkInfos;
+        if (saved.ContainerId is not null && !networks.IsEmpty && networks.All(HasAddress))
+        {
+            return saved;
+        }
+
+        var madeUp = CreateFor(task);
+        return saved with
+        {
+            ContainerId = saved.ContainerId ?? madeUp.ContainerId,
+            NetworkInfos = networks.IsEmpty ? madeUp.NetworkInfos : [.. networks.Select(Fill)],
+        };
+
+        NetworkInfo Fill(NetworkInfo network)
+        {
+            if (HasAddress(network))
+            {
+                return network;
+            }
+
+            var namesake = madeUp.NetworkInfos.FirstOrDefault(other => other.Name == network.Name);
+            return network with { IpAddresses = (namesake ?? madeUp.NetworkInfos[0]).IpAddresses };
+        }
+    }
+
     /// <summary>Whether the Docker executor runs a task. A custom executor runs the tasks in its
     /// container itself, and a task group has no Docker containers.</summary>
     public static bool IsDockerTask(ClusterTask task) =>
@@ -173,6 +202,9 @@ internal sealed class Containers(Simulator simulator)
             new() { Protocol = NetworkInfoProtocol.IPv4, IpAddress = NextNamedAddress() },
         ],
     };
+
+    private static bool HasAddress(NetworkInfo network) =>
+        network.IpAddresses.Any(address => address.IpAddress is not null);
 
     private static bool HasName(NetworkInfo network) => network.Name is not null;
 

@@ -62,9 +62,7 @@ internal static class DockerInspect
 
         private string ContainerName => $"mesos-{ContainerId}";
 
-        private string Address => DockerNetworks.HasAddress(_network)
-            ? _status.NetworkInfos[0].IpAddresses[0].IpAddress ?? ""
-            : "";
+        private string Address => DockerNetworks.HasAddress(_network) ? FindIPv4() ?? "" : "";
 
         public void Write(Utf8JsonWriter json)
         {
@@ -85,6 +83,12 @@ internal static class DockerInspect
             WriteNetworkSettings(json);
             json.WriteEndObject();
         }
+
+        /// <summary>The container of a saved task may have only an IPv6 address.</summary>
+        private string? FindIPv4() => _status.NetworkInfos
+            .SelectMany(network => network.IpAddresses)
+            .Select(address => address.IpAddress)
+            .FirstOrDefault(address => address?.Split('.').Length == 4);
 
         private void WriteState(string started, Utf8JsonWriter json)
         {

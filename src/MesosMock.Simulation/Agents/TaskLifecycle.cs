@@ -84,7 +84,11 @@ internal sealed class TaskLifecycle(Simulator simulator)
             simulator.Executors.Inherit(executor, task);
         }
 
-        task.Container = lastStatus?.ContainerStatus;
+        if (lastStatus?.ContainerStatus is { } saved)
+        {
+            task.Container = simulator.Containers.Complete(saved, task);
+        }
+
         task.Healthy = lastStatus?.Healthy;
         var running = simulator.Statuses.FromExecutor(task, TaskState.Running) with
         {

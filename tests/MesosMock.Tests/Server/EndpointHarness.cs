@@ -50,6 +50,9 @@ internal sealed class EndpointHarness : IDisposable
 
     public JournalStore Journal { get; }
 
+    /// <summary>The id of the first agent; null if the master has given it its id.</summary>
+    public string? AgentId { get; init; }
+
     public void Dispose()
     {
         _loop.Dispose();
@@ -84,7 +87,7 @@ internal sealed class EndpointHarness : IDisposable
         string target, string body = "", params (string Name, string Value)[] headers)
     {
         var context = new DefaultHttpContext();
-        context.Features.Set(new AgentConnection(_cluster.AgentId(0).Value));
+        context.Features.Set(new AgentConnection(AgentId ?? _cluster.AgentId(0).Value));
         if (body.Length > 0)
         {
             context.Request.ContentType = "application/json";
