@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Supervision;
 
@@ -58,7 +59,7 @@ internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string>
             return trouble.HasCrashed ? trouble : null;
         }
 
-        return trouble with { LikelyCause = cause ?? facts.Diversion ?? Guess(plan, facts) };
+        return trouble with { LikelyCause = cause ?? GuessWithProxy(plan, facts) };
     }
 
     private static string DescribePortInUse(FrameworkPlan plan) =>
@@ -75,6 +76,16 @@ internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string>
 
         return ProgramCheck.FindProblem(plan.Command!, plan.Flags.Folder) // it has been started
             ?? "a program or a library that it needs is missing, or is not executable";
+    }
+
+    private static string? GuessWithProxy(FrameworkPlan plan, StartFacts facts)
+    {
+        var guess = Guess(plan, facts);
+
+        // The framework's language is unknown, so a warning for .NET must not hide the guess.
+        return facts.Diversion is { IsOnlyForDotnet: true } warning && guess is not null
+            ? $"{guess}. Or {warning.Text}"
+            : facts.Diversion?.Text ?? guess;
     }
 
     private static string? Guess(FrameworkPlan plan, StartFacts facts)
@@ -122,7 +133,7 @@ internal sealed record StartFacts(int? ExitCode, TimeSpan Waited, IReadOnlyList<
 
     /// <summary>Names the proxy variable that the user's own <c>no_proxy</c> leaves in force; null
     /// for none.</summary>
-    public string? Diversion { get; init; }
+    public ProxyWarning? Diversion { get; init; }
 }
 
 /// <summary>What all mocks of a run know about the framework's starts. Thread-safe.</summary>

@@ -1,3 +1,5 @@
+using MesosMock.Server.Common;
+
 namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Notices that the framework dies at its start or does not subscribe, and tells the user.
@@ -19,7 +21,7 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
     public RefusalLog? Refusals { get; set; }
 
     /// <inheritdoc cref="StartFacts.Diversion"/>
-    public string? Diversion { get; set; }
+    public ProxyWarning? Diversion { get; set; }
 
     public void NoteSubscription()
     {

@@ -48,14 +48,29 @@ internal static class ProxyVariables
     /// <param name="read">Reads a variable of the framework.</param>
     /// <param name="master">The master's URL.</param>
     /// <returns>Null if the framework's calls reach the master directly.</returns>
-    public static string? FindDiversion(Func<string, string?> read, Uri master)
+    public static ProxyWarning? FindDiversion(Func<string, string?> read, Uri master)
     {
         var host = Unwrap(master.Host);
         var entries = EntriesOf(read, Lower, Upper);
-        var isExempt = entries is [AnyHost] || entries.Select(Unwrap).Contains(host);
-        return !isExempt && FindProxy(read, master.Scheme) is { } name
-            ? $"{name} may send a framework's calls to a proxy; add {host} to its {Lower}"
-            : null;
+        var isExempt = entries.Select(Unwrap).Contains(host);
+        if (isExempt || FindProxy(read, master.Scheme) is not { } name)
+        {
+            return null;
+        }
+
+        // HttpClient.DefaultProxy knows no wildcard, and curl and Python know only a lone one. So
+        // no list suits all of them.
+        if (entries is [AnyHost])
+        {
+            return new(
+                $"{name} may send a .NET framework's calls to a proxy, since .NET ignores "
+                    + $"{Lower}={AnyHost}; set its {Lower} to {master.Host}",
+                IsOnlyForDotnet: true);
+        }
+
+        return new(
+            $"{name} may send a framework's calls to a proxy; add {host} to its {Lower}",
+            IsOnlyForDotnet: false);
     }
 
     /// <returns>The name of the variable that is set for the scheme; null for none.</returns>
@@ -75,3 +90,7 @@ internal static class ProxyVariables
 
     private static string Unwrap(string host) => host.Trim('[', ']');
 }
+
+/// <param name="Text">Names the proxy variable, and what to do.</param>
+/// <param name="IsOnlyForDotnet">Whether frameworks in other languages are unaffected.</param>
+internal sealed record ProxyWarning(string Text, bool IsOnlyForDotnet);

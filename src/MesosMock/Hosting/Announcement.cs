@@ -55,7 +55,7 @@ internal sealed class Announcement(
         if (settings is { Framework: null, IsDemo: false }
             && ProxyVariables.FindDiversion(readVariable, master) is { } warning)
         {
-            yield return warning;
+            yield return warning.Text;
         }
     }
 

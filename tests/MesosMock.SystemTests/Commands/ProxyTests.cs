@@ -41,6 +41,16 @@ public sealed class ProxyTests : IDisposable
         await UntilLoggedAsync(mock, $"at its start; likely cause: {Warning}");
     }
 
+    [FactWith("sh")]
+    public async Task With_a_star_in_no_proxy_a_failed_start_also_names_the_trouble_of_dotnet()
+    {
+        await using var mock = await StartAsync(["--env", "no_proxy=*", "--", "false"]);
+
+        await UntilLoggedAsync(mock, "at its start; likely cause: the command and --env have no");
+
+        Assert.Contains("MESOSMOCK_URL. Or http_proxy may send a .NET framework's", mock.Errors);
+    }
+
     [Fact]
     public async Task A_mock_without_a_command_names_the_proxy_variable_but_not_its_value()
     {

@@ -24,7 +24,8 @@ public sealed class ProxyVariableTests
     [InlineData("ALL_PROXY=p no_proxy=localhost", "ALL_PROXY")]
     [InlineData("https_proxy=p", null)]
     [InlineData("http_proxy=p NO_PROXY=a,127.0.0.1", null)]
-    [InlineData("http_proxy=p no_proxy=*", null)]
+    [InlineData("http_proxy=p no_proxy=*", "http_proxy")]
+    [InlineData("no_proxy=*", null)]
     public void Doctor_names_the_variable_that_diverts_a_framework(string given, string? name)
     {
         var loaded = ConfigurationLoader.Load(
