@@ -118,11 +118,6 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _hasGroup = options.MayHaveGroup && SetsidPath is not null;
         _sharesWatchdog = options.SharedWatchdog is not null;
 
-        if (options.HandlesSignals)
-        {
-            IgnoredSignals.HideFromChildren();
-        }
-
         var program = start.FileName;
         var line = start.Arguments;
         if (_hasGroup)
@@ -140,7 +135,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         {
             // The watchdog starts first, so that the program never runs for long without it.
             _watchdog = options.MayHaveGroup ? options.SharedWatchdog ?? StartWatchdog() : null;
-            _process = Process.Start(start)!; // a program that cannot be started throws
+            var process =
+                options.HandlesSignals ? IgnoredSignals.StartWithout(start) : Process.Start(start);
+            _process = process!; // a program that cannot be started throws
             _watchdog?.Guard(_process.Id);
             StoppedChildren.TakeReports();
             _job = JobObject.Enclose(_process);
