@@ -51,6 +51,7 @@ internal sealed class ConsoleHost : IDisposable
     private bool _restartsLibrary;
     private bool _replacesScreen;
     private bool _hasNarrowedKeys;
+    private bool _hasShapedCursor;
     private IApplication? _gui;
     private ConsoleScreen? _screen;
     private Look _look;
@@ -216,6 +217,7 @@ internal sealed class ConsoleHost : IDisposable
                 .Init(ConsoleDriver.Choose(OperatingSystem.IsWindows(), OperatingSystem.IsLinux()));
             _gui = gui;
             _hasNarrowedKeys = false;
+            _hasShapedCursor = false;
             RunScreens(gui);
         }
         finally
@@ -245,7 +247,9 @@ internal sealed class ConsoleHost : IDisposable
             var hasTerminal = _terminal.Access == TerminalAccess.Foreground;
             if (hasTerminal)
             {
-                SetModes(TerminalModes.Closing);
+                WatchCursor();
+                var shape = _hasShapedCursor ? TerminalModes.ResetCursorShape : "";
+                SetModes(shape + TerminalModes.Closing);
             }
             else
             {
@@ -337,6 +341,7 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
+        WatchCursor();
         WaitForWork(screen);
         WatchTerminal(screen);
         RunPostedCalls();
@@ -361,6 +366,9 @@ internal sealed class ConsoleHost : IDisposable
             screen.Show();
         }
     }
+
+    /// <summary>The UI library sets the cursor's shape whenever it shows the cursor.</summary>
+    private void WatchCursor() => _hasShapedCursor |= _gui?.Driver?.GetCursor().IsVisible == true;
 
     private void WaitForWork(ConsoleScreen screen)
     {

@@ -17,6 +17,10 @@ internal static class TerminalModes
     /// releases are not reported. The release of q could otherwise land at the prompt.</summary>
     public const string KeyPressesOnly = "\e[=5u";
 
+    /// <summary>Most terminals return to the shape that their user has configured, but xterm to a
+    /// blinking block (ctlseqs, DECSCUSR).</summary>
+    public const string ResetCursorShape = "\e[0 q";
+
     /// <summary>Comes before the UI library turns off its own modes. It erases the picture, since
     /// GNU screen and the Linux console have no alternate screen by default.</summary>
     public const string Closing = OwnOff + "\e[H\e[J";
@@ -24,10 +28,10 @@ internal static class TerminalModes
     /// <summary>For endings in which the UI library turns nothing off. After the library, this
     /// would take the shell's keyboard flags from their stack.</summary>
     public const string AllOff =
-        OwnOff + EndOfLink + BracketedPasteOff + PopKeyboardFlags + MainScreen + ShowCursor;
+        OwnOff + ResetCursorShape + EndOfLink + BracketedPasteOff + PopKeyboardFlags + MainScreen
+        + ShowCursor;
 
-    private const string OwnOff = MouseOff + ApplicationKeysOff + DefaultCursorShape + PlainText;
-    private const string DefaultCursorShape = "\e[0 q";
+    private const string OwnOff = MouseOff + ApplicationKeysOff + PlainText;
     private const string PlainText = "\e[0m";
     private const string EndOfLink = "\e]8;;\a";
     private const string BracketedPasteOff = "\e[?2004l";

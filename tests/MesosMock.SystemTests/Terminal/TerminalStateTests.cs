@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using MesosMock.EndToEndTests.RealTasks;
 using MesosMock.SystemTests.MacOS;
 
@@ -42,6 +43,35 @@ public sealed class TerminalStateTests(ImitatedMac mac) : IClassFixture<Imitated
         var sent = await shell.ReadSentAsync();
         Assert.Equal(TerminalState.After(""), TerminalState.After(sent));
         Assert.Contains("\e[=5u", sent, StringComparison.Ordinal);
+    }
+
+    [FactWith("tmux")]
+    public async Task A_console_that_has_shown_no_text_cursor_leaves_its_shape_alone()
+    {
+        await using var shell = await StartAsync("Linux", Mock);
+        await shell.WaitForPortAsync();
+
+        await shell.Screen.PressAsync("q");
+        await shell.Screen.WaitUntilLeftAsync();
+
+        Assert.DoesNotMatch(@"\e\[\d* q", await shell.ReadSentAsync());
+    }
+
+    [FactWith("tmux")]
+    public async Task The_mock_ignores_SIGTTOU_but_its_framework_does_not()
+    {
+        const ulong SigTtouMask = 1UL << 21;
+        const string Ignored = @"SigIgn:.*?([0-9a-f]{16})";
+        await using var shell = await StartAsync(
+            "Linux", $"{Mock} --headless -- sh -c \"grep SigIgn /proc/self/status; sleep 600\"");
+
+        var framework = await shell.WaitForSentAsync(Ignored);
+        var status = await File.ReadAllTextAsync($"/proc/{shell.ProgramId}/status");
+        await EndAsync(shell, "TERM");
+
+        Assert.Equal((0UL, SigTtouMask), (BitOf(framework), BitOf(Regex.Match(status, Ignored))));
+
+        static ulong BitOf(Match mask) => Convert.ToUInt64(mask.Groups[1].Value, 16) & SigTtouMask;
     }
 
     [TheoryWith("tmux", "gcc")]
