@@ -38,12 +38,16 @@ internal sealed class RemoteMock : IMockHandle
     public static async Task<(ControlClient Control, Uri Master, Uri Root)> ConnectAsync(
         Uri url, ClientAccess access, CancellationToken cancellationToken)
     {
+        var session = new TestSession(TimeProvider.System) { WaitsOutRefusals = true };
         var (control, first) = await GreetAsync(url).ConfigureAwait(false);
         var last = first;
         if (first?.ControlUrl is { } other)
         {
             control.Dispose();
-            (control, last) = await GreetAsync(other).ConfigureAwait(false);
+
+            // The client appends the path of the API again.
+            var api = new Uri(ControlClient.RootOf(url), $"{other}/");
+            (control, last) = await GreetAsync(new(api, "../..")).ConfigureAwait(false);
         }
 
         foreach (var warning in last?.Warnings ?? [])
@@ -59,7 +63,7 @@ internal sealed class RemoteMock : IMockHandle
         async Task<(ControlClient, MockConnection?)> GreetAsync(Uri address)
         {
             var client = ControlClient.Create(address, access);
-            client.Session = new(TimeProvider.System) { WaitsOutRefusals = true };
+            client.Session = session;
             try
             {
                 return (client, await client.ConnectAsync(cancellationToken).ConfigureAwait(false));

@@ -11,8 +11,8 @@ namespace MesosMock.Testing;
 public sealed class ControlClient : IDisposable
 {
     private readonly HttpClient _http;
-    private readonly Uri _root;
     private readonly ClientAccess _access;
+    private volatile Uri _root;
 
     /// <summary>Creates a client.</summary>
     /// <param name="url">
@@ -387,25 +387,10 @@ public sealed class ControlClient : IDisposable
     internal async Task<ControlResponse> SendAsync(
         string route, JsonObject? body, CancellationToken cancellationToken)
     {
-        using var response = await (Session?.SendAsync(_http, CreateRequest, cancellationToken)
-            ?? SendOnceAsync()).ConfigureAwait(false);
+        using var response = await RequestAsync(
+            route, body, HttpCompletionOption.ResponseContentRead, cancellationToken)
+            .ConfigureAwait(false);
         return await ReadAsync(response, cancellationToken).ConfigureAwait(false);
-
-        async Task<HttpResponseMessage> SendOnceAsync()
-        {
-            using var request = CreateRequest();
-            return await _http.SendAsync(request, cancellationToken).ConfigureAwait(false);
-        }
-
-        HttpRequestMessage CreateRequest()
-        {
-            var method = body is null ? HttpMethod.Get : HttpMethod.Post;
-            var type = new MediaTypeHeaderValue("application/json");
-            return new(method, new Uri(_root, route))
-            {
-                Content = body is null ? null : new StringContent(body.ToJsonString(), type),
-            };
-        }
     }
 
     /// <summary>Says that an answer has come from another server.</summary>
@@ -415,8 +400,54 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>Sends a GET whose body the caller reads as a stream.</summary>
     internal Task<HttpResponseMessage> OpenAsync(
-        string route, CancellationToken cancellationToken) => _http.GetAsync(
-            new Uri(_root, route), HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+        string route, CancellationToken cancellationToken) => RequestAsync(
+            route, body: null, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+
+    /// <summary>If the URL ends with a path of the mock, the mock names the right one.</summary>
+    private async Task<HttpResponseMessage> RequestAsync(
+        string route, JsonObject? body, HttpCompletionOption until, CancellationToken cancellation)
+    {
+        var root = _root;
+        var response = await SendToRootAsync().ConfigureAwait(false);
+        if (response.StatusCode != HttpStatusCode.MisdirectedRequest)
+        {
+            return response;
+        }
+
+        await response.Content.LoadIntoBufferAsync(cancellation).ConfigureAwait(false);
+        var referral = await ReadAsync(response, cancellation).ConfigureAwait(false);
+        if (referral.Error?.ControlUrl is not { } relative || !relative.StartsWith('.'))
+        {
+            return response;
+        }
+
+        response.Dispose();
+        root = new(root, $"{relative}/");
+        _root = root;
+        return await SendToRootAsync().ConfigureAwait(false);
+
+        async Task<HttpResponseMessage> SendToRootAsync() => Session is { } session
+            ? await session.SendAsync(SendOnceAsync, cancellation).ConfigureAwait(false)
+            : await SendOnceAsync(cluster: null).ConfigureAwait(false);
+
+        async Task<HttpResponseMessage> SendOnceAsync(string? cluster)
+        {
+            var method = body is null ? HttpMethod.Get : HttpMethod.Post;
+            using var request = new HttpRequestMessage(method, new Uri(root, route));
+            if (body is not null)
+            {
+                var type = new MediaTypeHeaderValue("application/json");
+                request.Content = new StringContent(body.ToJsonString(), type);
+            }
+
+            if (cluster is not null)
+            {
+                request.Headers.Add(TestSession.ClusterHeader, cluster);
+            }
+
+            return await _http.SendAsync(request, until, cancellation).ConfigureAwait(false);
+        }
+    }
 
     private Task<T> GetAsync<T>(string route, CancellationToken cancellationToken) =>
         CallAsync<T>(route, body: null, cancellationToken);

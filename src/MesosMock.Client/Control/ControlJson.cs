@@ -53,19 +53,21 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
 
     /// <summary>The control API error in the response body; null if the body is no such
     /// error.</summary>
-    public ControlException? Refusal
+    public ControlException? Refusal => (Denial, Error) switch
+    {
+        ({ } denial, _) => new(Status, denial, nearest: []),
+        (_, { Error: { } message } error) => new(Status, message, error.Nearest ?? []),
+        _ => null,
+    };
+
+    /// <summary>The members of an error; null if the body is no JSON object.</summary>
+    public ControlError? Error
     {
         get
         {
-            if (Denial is not null)
-            {
-                return new ControlException(Status, Denial, nearest: []);
-            }
-
             try
             {
-                var (error, nearest) = ControlJson.Read<ControlError>(Text);
-                return error is null ? null : new ControlException(Status, error, nearest ?? []);
+                return ControlJson.Read<ControlError>(Text);
             }
             catch (JsonException)
             {
@@ -79,9 +81,10 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
 
 /// <summary>The answer of <c>/connect</c>; <c>openapi.json</c> describes it.</summary>
 internal sealed record MockConnection(
-    string OwnPath, IReadOnlyList<string>? Warnings, Uri? Url, Uri? ControlUrl);
+    string OwnPath, IReadOnlyList<string>? Warnings, Uri? Url, string? ControlUrl);
 
-internal sealed record ControlError(string? Error, IReadOnlyList<string>? Nearest);
+internal sealed record ControlError(
+    string? Error, IReadOnlyList<string>? Nearest, string? ControlUrl);
 
 /// <summary>The answer of <c>/check</c>: one item for each action line.</summary>
 /// <param name="Reasons">Why the line would be refused; null if it would not.</param>

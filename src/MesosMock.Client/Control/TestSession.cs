@@ -7,7 +7,7 @@ namespace MesosMock.Client.Control;
 /// cluster in each, so that the mock refuses them after somebody else's reset.</summary>
 internal sealed class TestSession(TimeProvider time)
 {
-    private const string ClusterHeader = "MesosMock-Cluster";
+    public const string ClusterHeader = "MesosMock-Cluster";
 
     // The mock ends a refusal that has kept its tests out for 30 s.
     private static readonly TimeSpan RefusalTimeMax = TimeSpan.FromSeconds(40);
@@ -22,24 +22,16 @@ internal sealed class TestSession(TimeProvider time)
     public static bool IsRefused(HttpRequestException error) =>
         error.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
 
-    /// <param name="http">The client.</param>
-    /// <param name="create">Makes the request, once for each try.</param>
+    /// <param name="send">Sends the request once, given the cluster's id if that is known.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<HttpResponseMessage> SendAsync(
-        HttpClient http, Func<HttpRequestMessage> create, CancellationToken cancellationToken)
+        Func<string?, Task<HttpResponseMessage>> send, CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
         while (true)
         {
-            using var request = create();
-            if (_cluster is { } cluster)
-            {
-                request.Headers.Add(ClusterHeader, cluster);
-            }
-
             var mayRetry = WaitsOutRefusals && time.GetElapsedTime(start) < RefusalTimeMax;
-            if (await TrySendAsync(http, request, mayRetry, cancellationToken).ConfigureAwait(false)
-                is { } response)
+            if (await TrySendAsync(send, mayRetry).ConfigureAwait(false) is { } response)
             {
                 return response;
             }
@@ -50,15 +42,12 @@ internal sealed class TestSession(TimeProvider time)
 
     /// <returns>Null if the request has not reached the mock, and is to be sent again.</returns>
     private async Task<HttpResponseMessage?> TrySendAsync(
-        HttpClient http,
-        HttpRequestMessage request,
-        bool mayRetry,
-        CancellationToken cancellationToken)
+        Func<string?, Task<HttpResponseMessage>> send, bool mayRetry)
     {
         HttpResponseMessage response;
         try
         {
-            response = await http.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            response = await send(_cluster).ConfigureAwait(false);
         }
         catch (HttpRequestException error) when (mayRetry && IsRefused(error))
         {

@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.RegularExpressions;
 
 namespace MesosMock.Demo.MesosApi;
 
@@ -6,7 +7,7 @@ namespace MesosMock.Demo.MesosApi;
 /// Finds the leading master. It follows redirects by itself: their Location has no scheme, and an
 /// HTTP library would drop the credentials on the way.
 /// </summary>
-internal sealed class MasterFinder(DemoOptions options)
+internal sealed partial class MasterFinder(DemoOptions options)
 {
     /// <summary>The maximum number of consecutive redirects.</summary>
     public const int RedirectsMax = 5;
@@ -95,12 +96,11 @@ internal sealed class MasterFinder(DemoOptions options)
         (int)response.StatusCode is >= 301 and <= 308;
 
     // A URL may begin with the prefix of a proxy, and may end with a path of the master.
-    private static Uri RootOf(Uri url)
-    {
-        var prefix = url.AbsolutePath.Split('/', StringSplitOptions.RemoveEmptyEntries)
-            .TakeWhile(name => name is not ("api" or "master" or "redirect" or "state"));
-        return new(url, $"/{string.Concat(prefix.Select(name => $"{name}/"))}");
-    }
+    private static Uri RootOf(Uri url) => new(url, $"{OwnPath().Replace(url.AbsolutePath, "")}/");
+
+    [GeneratedRegex(
+        "(/master)?(/api/v1(/scheduler)?|/mesosmock/v1|/health|/redirect|/state)?/*$")]
+    private static partial Regex OwnPath();
 
     // Each search starts at a different master, so that a hanging master does not block every
     // search.

@@ -34,11 +34,11 @@ internal sealed class ActionHandlers(EndpointServices services)
 
         // Reply only after the action has run, so that the client's next request sees its effect.
         var reply = await RunAsync(line);
-        if (reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true })
+        var replaces = reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true };
+        if (replaces)
         {
             // This connection leads to the old cluster.
             context.Response.Headers.Connection = "close";
-            context.Response.Headers[SharedCluster.Header] = services.NextClusterId;
         }
 
         if (reply.Content is ReplyContent.Action { Result.Facts: { NeedsSupervisor: true } facts }
@@ -46,6 +46,12 @@ internal sealed class ActionHandlers(EndpointServices services)
             && await supervisor.SettleAsync(facts, context.RequestAborted) is { } failure)
         {
             return ControlAnswer.Refuse(StatusCodes.Status409Conflict, failure);
+        }
+
+        // Two resets at once share one fresh cluster, and only one test may go on with it.
+        if (replaces && services.End.TryClaimSuccessor())
+        {
+            context.Response.Headers[SharedCluster.Header] = services.NextClusterId;
         }
 
         return kept is not null && reply.Content is ReplyContent.Action { Result: var result }
@@ -57,6 +63,11 @@ internal sealed class ActionHandlers(EndpointServices services)
     public async Task<CallReply> RunAsync(string line)
     {
         var reply = await services.Loop.PostAsync(new Command.Act(line));
+        if (reply.Content is ReplyContent.Action { Result.Facts.RuleAdded: { } rule })
+        {
+            services.RulesOfClients.TryAdd(rule, true);
+        }
+
         var checks = services.Options.Checks;
         if (reply.Content is ReplyContent.Action done
             && checks is { IsCompletedSuccessfully: true })

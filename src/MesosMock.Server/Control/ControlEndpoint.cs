@@ -105,7 +105,10 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
         var path = ControlPath.Of(context);
         var rest = path.Route;
-        if ((path.RefusePrefix() ?? RefuseOtherCluster(context, rest)) is { } refusal)
+        var refusal = path.Prefix is ""
+            ? RefuseOtherCluster(context, rest)
+            : new ConnectHandler(services).Refer(context, path.RelativeUrl);
+        if (refusal is not null)
         {
             return Task.FromResult<ControlAnswer?>(refusal);
         }

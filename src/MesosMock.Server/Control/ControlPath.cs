@@ -4,7 +4,8 @@ namespace MesosMock.Server.Control;
 
 /// <summary>The path of a control request. A client appends the API's path to any URL that its user
 /// gives, since only a proxy knows its prefixes. So the URL of the scheduler API leads to
-/// <c>/api/v1/scheduler/mesosmock/v1/state</c>.</summary>
+/// <c>/api/v1/scheduler/mesosmock/v1/state</c>. No route runs there, since a proxy that passes only
+/// Mesos's paths must keep the control API out. The client is told the right place.</summary>
 /// <param name="Prefix">What stands before the API's path.</param>
 /// <param name="Route">What follows it.</param>
 internal sealed record ControlPath(string Prefix, string Route)
@@ -17,6 +18,11 @@ internal sealed record ControlPath(string Prefix, string Route)
         Master,
         .. EndpointTable.OfMaster.Concat(EndpointTable.Own).Select(row => row.Path),
     ];
+
+    /// <summary>The control API, relative to the request's own API path.</summary>
+    public string RelativeUrl =>
+        string.Concat($"{Prefix}{ControlEndpoint.Path}".Where(c => c == '/').Select(_ => "../"))
+        + ControlEndpoint.Path[1..];
 
     public static ControlPath Of(HttpContext context)
     {

@@ -85,15 +85,17 @@ internal sealed class LockOutGuard(EndpointServices services)
         _ = HealAsync(); // the loop reports its own errors
     }
 
+    /// <summary>A refusal of the configuration or of the console is its owner's to end.</summary>
     private async Task HealAsync()
     {
-        services.Logger.RefusalHealed(SecondsMax, Remedy);
         var numbers = await services.Loop.ReadAsync(cluster => cluster.Simulator.Faults.Rules
-            .Where(rule => rule.Definition.Id == ConnRefused.Id)
+            .Where(rule => rule is { Definition.Id: ConnRefused.Id, LastFiredAt: not null })
             .Select(rule => rule.Number)
+            .Where(services.RulesOfClients.ContainsKey)
             .ToList());
         foreach (var number in numbers)
         {
+            services.Logger.RefusalHealed(SecondsMax, Remedy);
             await services.Loop.PostAsync(new Command.Act($"fault heal {number}"));
         }
     }

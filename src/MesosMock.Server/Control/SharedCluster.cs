@@ -12,9 +12,12 @@ internal static class SharedCluster
     public static bool IsNamedIn(HttpContext context) =>
         context.Request.Headers.ContainsKey(Header);
 
-    /// <returns>Null if the request names this cluster, or none.</returns>
+    public static bool NamesOther(HttpContext context, EndpointServices services) =>
+        IsNamedIn(context) && context.Request.Headers[Header] != services.ClusterId;
+
+    /// <returns>Null if the request names no cluster, or this one before its end.</returns>
     public static ControlAnswer? RefuseIfReplaced(HttpContext context, EndpointServices services) =>
-        IsNamedIn(context) && context.Request.Headers[Header] != services.ClusterId
+        NamesOther(context, services) || (IsNamedIn(context) && services.End.Reason is not null)
             ? ControlAnswer.Refuse(
                 StatusCodes.Status409Conflict,
                 $"somebody else has reset the cluster, or restarted the mock; {OneAtATime}")

@@ -6,6 +6,7 @@ internal sealed class ClusterEnd : IDisposable
 {
     private readonly CancellationTokenSource _source = new();
     private volatile string? _reason;
+    private bool _isSuccessorClaimed;
 
     public ClusterEnd() => Token = _source.Token;
 
@@ -21,6 +22,9 @@ internal sealed class ClusterEnd : IDisposable
             + SharedCluster.OneAtATime;
         return _source.CancelAsync();
     }
+
+    /// <summary>Whether the caller is the first to claim the next cluster.</summary>
+    public bool TryClaimSuccessor() => !Interlocked.Exchange(ref _isSuccessorClaimed, true);
 
     public void Dispose() => _source.Dispose();
 }

@@ -64,6 +64,7 @@ internal sealed class EndpointMap
 
         // See ControlPath.
         if (path.Contains($"{ControlEndpoint.Path}/", StringComparison.Ordinal)
+            && !path.StartsWith("//", StringComparison.Ordinal)
             && _endpoints.TryGetValue(ControlEndpoint.Path, out var control))
         {
             return control;

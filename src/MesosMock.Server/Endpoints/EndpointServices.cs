@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 
@@ -49,6 +50,9 @@ internal sealed record EndpointServices
 
     /// <summary>The id of the cluster that will replace this one.</summary>
     public string NextClusterId { get; } = Guid.NewGuid().ToString("N");
+
+    /// <summary>The numbers of the fault rules that came through the control API.</summary>
+    public ConcurrentDictionary<int, bool> RulesOfClients { get; } = new();
 
     public required ListenerUrls Urls { get; init; }
 

@@ -92,7 +92,7 @@ internal static class EndpointTable
         new(ControlEndpoint.Path, Any, "", services => new ControlEndpoint(services).HandleAsync);
 
     private static readonly EndpointRow ControlElsewhere =
-        new(ControlEndpoint.Path, Any, "", services => new ConnectHandler(services).ReferAsync);
+        new(ControlEndpoint.Path, Any, "", mock => new ConnectHandler(mock).ReferToPortAsync);
 
     private static readonly EndpointRow ControlPage =
         new("/", Any, "", services => new PageEndpoint(services).HandleAsync);

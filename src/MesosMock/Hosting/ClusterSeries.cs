@@ -147,13 +147,7 @@ internal sealed class ClusterSeries(
                 Cluster = options.Cluster.With(live),
                 SubscribeGate = manual is null ? null : manual.AdmitAsync,
             };
-            if (replay is { Misses: not [] } && options.Predecessor is { } predecessor)
-            {
-                // The client that has asked for the replay has also asked for its further attempts.
-                var same = predecessor with { ClusterId = old.Server.ClusterId };
-                options = options with { Predecessor = same };
-            }
-
+            options = replay is { Misses: not [] } ? old.PassIdOn(options) : options;
             Current = await HostedCluster.StartAsync(options, settings, loggers, cancellationToken);
             await Configuration.MoveToAsync(Current.Server, live);
             return Current;

@@ -146,6 +146,13 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         return await start(await handover.ReleaseAsync());
     }
 
+    /// <summary>Gives this cluster's id to its successor. The client that has asked for a test has
+    /// also asked for its further attempts.</summary>
+    public MasterServerOptions PassIdOn(MasterServerOptions successor) =>
+        successor.Predecessor is { } predecessor
+            ? successor with { Predecessor = predecessor with { ClusterId = Server.ClusterId } }
+            : successor;
+
     /// <summary>Shows this cluster in the console, and lets the user type at the framework's
     /// debugger prompt.</summary>
     public void ShowIn(ConsoleHost console)

@@ -1,5 +1,4 @@
 using System.Net;
-using MesosMock.EndToEndTests.Executable;
 using MesosMock.Server.Control;
 using MesosMock.Testing;
 
@@ -172,8 +171,33 @@ public sealed class SharedMockTests
 
         await using var cluster = await MockCluster.ConnectAsync(new(mock.Url, path));
 
-        await cluster.AddAgentsAsync();
+        var added = await MockCommand.RunAsync("ctl", "--url", $"{cluster.Url}", "agents add");
+        await cluster.WaitForAsync("count(agent(*)) == 3");
+        Assert.Equal(0, added.ExitCode);
         Assert.Equal(mock.SchedulerUrl, cluster.SchedulerUrl);
+    }
+
+    [Fact]
+    public async Task No_route_runs_below_a_path_that_a_proxy_passes_for_Mesos()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        using var connection = new RawConnection(master.Port);
+
+        connection.Send("GET /master/mesosmock/v1/journal HTTP/1.1\r\nHost: localhost\r\n\r\n");
+
+        Assert.Equal(421, (await connection.ReadResponseAsync()).Status);
+    }
+
+    [Fact]
+    public async Task A_referral_that_leads_to_another_mock_is_refused()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        using var connection = new RawConnection(master.Port);
+
+        connection.Send("GET /mesosmock/v1/connect HTTP/1.1\r\nHost: localhost\r\n"
+            + $"{SharedCluster.Header}: other\r\n\r\n");
+
+        Assert.Contains("another mock answers", (await connection.ReadResponseAsync()).Body);
     }
 
     [Fact]

@@ -225,8 +225,8 @@ public sealed class SmallEndpointTests(RunningMaster master) : IClassFixture<Run
         var response = await AskAsync("GET", "/");
 
         var links = response.Body.Split("<a href=\"")[1..].Select(text => text.Split('"')[0]);
-        Assert.Contains("/master/state", links);
-        foreach (var link in links)
+        Assert.Contains("./master/state", links);
+        foreach (var link in links.Select(relative => relative.TrimStart('.')))
         {
             // Accept 400, since some endpoints need a parameter.
             var status = (await AskAsync("GET", link)).Status;

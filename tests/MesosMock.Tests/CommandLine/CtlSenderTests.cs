@@ -102,12 +102,13 @@ public sealed class CtlSenderTests : IDisposable
     {
         public int Refusals { get; set; }
 
-        protected override Task<HttpResponseMessage> SendAsync(
+        protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken)
         {
             if (Refusals == 0)
             {
-                return Task.FromResult(new HttpResponseMessage { Content = request.Content });
+                var body = await request.Content!.ReadAsStringAsync(cancellationToken);
+                return new HttpResponseMessage { Content = new StringContent(body) };
             }
 
             Refusals--;

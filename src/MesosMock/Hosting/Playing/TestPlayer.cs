@@ -79,15 +79,18 @@ internal sealed class TestPlayer(
         await using var old = _cluster;
         var cluster = old is null
             ? await StartClusterAsync(options)
-            : await old.ReplaceAsync(
-                isReset: false,
-                Detach,
-                successor => StartClusterAsync(Inherit(successor, options)));
+            : await old.ReplaceAsync(isReset: false, Detach, next => StartNextAsync(old, next));
         console.ShowSeed(options.Cluster.Seed);
         cluster.ShowIn(console);
         _freshCluster?.TrySetResult(null);
         return cluster.Watched.CreateRunner(
             plan with { OnProgress = progress => Show(progress, cluster) });
+
+        Task<HostedCluster> StartNextAsync(HostedCluster before, MasterServerOptions next)
+        {
+            var isAsked = _freshCluster is { Task.IsCompleted: false };
+            return StartClusterAsync(Inherit(isAsked ? next : before.PassIdOn(next), options));
+        }
 
         void Detach()
         {

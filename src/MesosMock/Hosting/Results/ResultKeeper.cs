@@ -116,14 +116,23 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         var write = Page.Prepare();
         _writing = Task.Run(() =>
         {
-            if (!UserFile.IsDevice(path))
-            {
-                Problem = UserFile.WriteReport(path, write);
-            }
-
+            Write(path, write);
             _writtenAt = time.GetTimestamp();
             _pause = time.GetElapsedTime(start) * PausePerCost;
         });
+    }
+
+    private void Write(string file, Action<Stream> write)
+    {
+        try
+        {
+            Problem = UserFile.IsDevice(file) ? Problem : UserFile.WriteReport(file, write);
+        }
+        catch (Exception error)
+        {
+            // A mistake in the page must not lose the run's verdicts; the end reports it.
+            _internalError = error;
+        }
     }
 
     private void UpdatePage(ClusterView view, IClusterJournal journal, bool isLast)
