@@ -25,11 +25,12 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         var sources = Path.Combine(binding.Root, "bindings", binding.Name);
         var program = binding.NeedsProgramOnPath ? $"'{MockProgram.Path}'" : "";
 
-        // Only the system's Python sees the pytest that .ci/install has installed.
+        // Only the system's Python sees the pytest that .ci/install has installed. Older releases
+        // have no Python script for their cases.
         var script = $"""
             sources='{sources}'
             cp "$sources"/tests/*.* "$sources"/../*.sh "$sources"/../*.toml .
-            cp "$sources/{binding.FirstTest}" .
+            (shopt -s nullglob; cp "$sources"/../*.py "$sources/{binding.FirstTest}" .)
             mkdir bin
             ln -s /usr/bin/python3 $(command -v {Tools}) {program} bin
             PATH=$PWD/bin

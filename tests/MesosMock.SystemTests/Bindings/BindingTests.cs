@@ -162,7 +162,8 @@ public sealed class BindingTests
 /// <param name="Name">What the case shows.</param>
 /// <param name="Steps">Verbs with their arguments; null for the manual's first test. The arguments
 /// of <c>start</c> are the number of agents, flags, and the framework's command. Steps before it
-/// set its other options.</param>
+/// set its other options. <c>shell</c> runs a script that has the started mock's URL as <c>$1</c>;
+/// <c>connect</c> may have such a script, which prints the address.</param>
 /// <param name="Bug">For each binding, a text of its sample and its replacement.</param>
 /// <param name="Prints">Patterns for the runner's output.</param>
 /// <param name="ExitCode">The runner's exit code. The step <c>die</c> exits with 9.</param>
