@@ -1,0 +1,13 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { button, open, sees } from "../Clients/browser/browser.mjs";
+
+test("behind a proxy the buttons work, and each request keeps the prefix", async t => {
+  const page = await open(t, process.env.SHARED);
+  await sees(page, "#link", "Live");
+
+  await button(page, "Pause time").click();
+
+  await sees(page, "#speed", "paused");
+  assert.deepEqual(page.requests.filter(url => !url.startsWith(process.env.SHARED)), []);
+});
