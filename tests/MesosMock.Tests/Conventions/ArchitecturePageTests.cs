@@ -2,14 +2,15 @@ using System.Text.RegularExpressions;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>Tests that the files that docs/contributing/ARCHITECTURE.md refers to exist.</summary>
+/// <summary>Tests that the files exist which the pages for contributors name.</summary>
 public sealed partial class ArchitecturePageTests
 {
-    [Fact]
-    public void Every_file_that_the_architecture_document_names_exists()
+    [Theory]
+    [InlineData("ARCHITECTURE.md")]
+    [InlineData("WRITING_A_FAULT.md")]
+    public void Every_file_that_a_page_for_contributors_names_exists(string name)
     {
-        var page = File.ReadAllText(
-            Path.Combine(Checkout.Root, "docs/contributing/ARCHITECTURE.md"));
+        var page = File.ReadAllText(Path.Combine(Checkout.Root, "docs/contributing", name));
 
         var paths = FilePath().Matches(page).Select(match => match.Groups[1].Value).ToArray();
 
