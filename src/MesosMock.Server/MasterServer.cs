@@ -237,6 +237,7 @@ public sealed class MasterServer : IAsyncDisposable
             Predecessor = predecessor with
             {
                 ClusterId = _services.NextClusterId,
+                HasReferred = _services.Urls.HasReferred,
                 Sockets = _keptSockets,
                 JournalFile = journalFile,
             },

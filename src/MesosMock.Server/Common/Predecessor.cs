@@ -7,6 +7,9 @@ internal sealed record Predecessor(ClusterOrigin Origin)
     /// <summary>The id that the client which has asked for the cluster was given.</summary>
     public string? ClusterId { get; init; }
 
+    /// <inheritdoc cref="Endpoints.ListenerUrls.HasReferred"/>
+    public bool HasReferred { get; init; }
+
     /// <summary>The ports that have stayed open; null for none.</summary>
     public KeptSockets? Sockets { get; init; }
 

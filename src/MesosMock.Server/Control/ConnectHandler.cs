@@ -16,6 +16,7 @@ internal sealed class ConnectHandler(EndpointServices services)
     public Task ReferToPortAsync(HttpContext context)
     {
         context.Response.Headers[SharedCluster.Header] = services.ClusterId;
+        services.Urls.HasReferred |= ControlPath.Of(context).Route == Route;
         var url = $"{services.Urls.OfControl(context)}{ControlEndpoint.Path}";
         return Refer(context, url).SendAsync(context);
     }

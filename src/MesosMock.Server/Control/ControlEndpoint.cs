@@ -130,7 +130,8 @@ internal sealed class ControlEndpoint(EndpointServices services)
 
         if (routes.TryGetValue(context.Request.Method, out var handle))
         {
-            return services.IsAtMaster && SharedCluster.IsNamedIn(context)
+            var needsMasterPort = services.IsAtMaster || services.Urls.HasReferred;
+            return needsMasterPort && SharedCluster.IsNamedIn(context)
                 ? _lockOut.FollowAsync(() => RunHandlerAsync(context, handle))
                 : RunHandlerAsync(context, handle);
         }

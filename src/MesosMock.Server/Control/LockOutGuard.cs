@@ -2,14 +2,14 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary>Keeps the fault <c>conn.refused</c> from locking tests out of a control API that shares
-/// the master's port. A failed test heals nothing, and simulated time may stand still.</summary>
+/// <summary>Keeps the fault <c>conn.refused</c> from locking tests out that connect at the master's
+/// port. A failed test heals nothing, and simulated time may stand still.</summary>
 internal sealed class LockOutGuard(EndpointServices services)
 {
     /// <summary>The real time for which a refusal may keep all tests out.</summary>
     public const int SecondsMax = 30;
 
-    private const string Remedy = "[control] port keeps the control API open";
+    private const string Remedy = "tests that connect at [control] port are never kept out";
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 

@@ -10,6 +10,10 @@ internal sealed class ListenerUrls(MasterServerOptions options)
     /// <summary>The port that the control API has got; null before it is bound.</summary>
     public int? ControlPort { get; set; }
 
+    /// <summary>Whether a test has found the control port through the master's port. The next test
+    /// then needs the master's port too.</summary>
+    public bool HasReferred { get; set; } = options.Predecessor is { HasReferred: true };
+
     /// <summary>The client's Host header gives the correct address even behind a port mapping.
     /// </summary>
     public string OfRequest(HttpContext context) => UrlOf(HostOf(context));

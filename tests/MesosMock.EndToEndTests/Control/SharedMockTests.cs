@@ -121,6 +121,26 @@ public sealed class SharedMockTests
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task With_a_control_port_a_refusal_ends_only_if_tests_connect_at_the_master(
+        bool isAtMaster)
+    {
+        await using var master = await OwnMaster.StartAsync(
+            options => options with { ControlAddress = IPAddress.Loopback, ControlPort = 0 });
+        var port = isAtMaster ? master.Port : master.ControlEndPoint!.Port;
+        await using var test = await MockCluster.ConnectAsync(new($"http://127.0.0.1:{port}"));
+        await test.ActAsync("time pause");
+        await test.ActAsync(Endless);
+        await test.ActAsync("time step 1ms");
+
+        master.Clock.Advance(TimeSpan.FromSeconds(LockOutGuard.SecondsMax));
+
+        var rule = Assert.Single(await test.Control.GetFaultsAsync());
+        Assert.Equal(isAtMaster, rule.State == "healed");
+    }
+
+    [Theory]
     [InlineData(Endless, "heal", 409)]
     [InlineData("fault add conn.refused", "time pause", 409)]
     [InlineData("fault add conn.refused", "heal", 200)]
