@@ -55,10 +55,7 @@ internal sealed class RemoteMock : IMockHandle
             System.Console.WriteLine($"warning: {warning}");
         }
 
-        var path = url.GetLeftPart(UriPartial.Path).TrimEnd('/');
-        var own = first?.OwnPath.TrimEnd('/') ?? "";
-        var root = path.EndsWith(own, StringComparison.Ordinal) ? path[..^own.Length] : path;
-        return (control, first?.Url ?? url, first?.Url ?? new(root));
+        return (control, first?.Url ?? url, first is null ? url : new(first.FindMaster(url)));
 
         async Task<(ControlClient, MockConnection?)> GreetAsync(Uri address)
         {

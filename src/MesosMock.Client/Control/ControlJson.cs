@@ -11,6 +11,7 @@ namespace MesosMock.Client.Control;
 [JsonSerializable(typeof(CheckListing))]
 [JsonSerializable(typeof(LineChecks))]
 [JsonSerializable(typeof(ListedRun))]
+[JsonSerializable(typeof(MockConnection))]
 [JsonSerializable(typeof(MockOutput))]
 [JsonSerializable(typeof(MockState))]
 [JsonSerializable(typeof(ControlError))]
@@ -81,7 +82,18 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
 
 /// <summary>The answer of <c>/connect</c>; <c>openapi.json</c> describes it.</summary>
 internal sealed record MockConnection(
-    string OwnPath, IReadOnlyList<string>? Warnings, Uri? Url, string? ControlUrl);
+    string? OwnPath, IReadOnlyList<string>? Warnings, Uri? Url, string? ControlUrl)
+{
+    /// <summary>The master's URL, without a path of the mock and without a slash at the end.
+    /// </summary>
+    /// <param name="asked">The URL that has given this answer.</param>
+    public string FindMaster(Uri asked)
+    {
+        var path = (Url ?? asked).GetLeftPart(UriPartial.Path).TrimEnd('/');
+        var own = OwnPath?.TrimEnd('/') ?? "";
+        return path.EndsWith(own, StringComparison.Ordinal) ? path[..^own.Length] : path;
+    }
+}
 
 internal sealed record ControlError(
     string? Error, IReadOnlyList<string>? Nearest, string? ControlUrl);

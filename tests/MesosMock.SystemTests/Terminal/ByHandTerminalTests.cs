@@ -1,3 +1,6 @@
+using System.Net;
+using System.Net.Sockets;
+
 namespace MesosMock.SystemTests.Terminal;
 
 /// <summary>Tests the loop with a framework that the user starts in a second terminal, and the key
@@ -51,6 +54,30 @@ public sealed class ByHandTerminalTests
             Programs.RunAsync(
                 new(MockProgram.Path, ["scenario", "run", file, "--", "python3", script]))));
         Assert.Equal([1, 0], runs.Select(run => run.ExitCode));
+    }
+
+    [FactWith("tmux")]
+    public async Task A_remote_console_at_a_control_port_names_the_masters_URL_for_frameworks()
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync(
+            options => options with { ControlAddress = IPAddress.Loopback, ControlPort = 0 });
+        await using var remote = await TmuxScreen.OpenAsync();
+
+        await remote.EnterAsync($"{MockProgram.Path} console {master.ControlEndPoint}");
+
+        await remote.WaitForAsync($"http://127.0.0.1:{master.Port}/api/v1/scheduler");
+    }
+
+    [FactWith("tmux")]
+    public async Task A_remote_console_says_that_it_waits_for_a_silent_address()
+    {
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        await using var remote = await TmuxScreen.OpenAsync();
+
+        await remote.EnterAsync($"{MockProgram.Path} console {silent.LocalEndpoint}");
+
+        await remote.WaitForAsync($"waiting for an answer of http://{silent.LocalEndpoint}");
     }
 
     [FactWith("tmux")]

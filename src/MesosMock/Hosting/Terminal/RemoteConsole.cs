@@ -9,6 +9,8 @@ internal static class RemoteConsole
     private const ulong UnknownSeed = 0;
     private const int Unauthorized = 401;
 
+    private static readonly TimeSpan SilenceMax = TimeSpan.FromSeconds(4);
+
     /// <summary>Runs the console until the user quits.</summary>
     /// <param name="settings">Has the console's settings, and the file of <c>--html</c>.</param>
     /// <param name="address">Address of the mock.</param>
@@ -40,12 +42,20 @@ internal static class RemoteConsole
         try
         {
             // Report a wrong address or credential here, before the console opens.
-            var seed = await ReadSeedAsync(client, cancellationToken);
+            var reading = ReadSeedAsync(client, cancellationToken);
+            var silence = Task.Delay(SilenceMax, CancellationToken.None);
+            if (await Task.WhenAny(reading, silence) == silence)
+            {
+                errors.WriteLine($"mesosmock: waiting for an answer of {address.OriginalString}");
+            }
+
+            var seed = await reading;
+            var master = await FindMasterAsync(client, address, cancellationToken);
             var facts = ConsoleSession.FactsOf(settings.Console, seed) with { IsRemote = true };
             var results = new ResultKeeper(settings.HtmlFile, TimeProvider.System);
             await using var cluster = new RemoteCluster(address, access, TimeProvider.System);
             var opening = OpenAsync(
-                settings.Console, facts, client, (address, cluster), cancellationToken);
+                settings.Console, facts, client, (master, cluster), cancellationToken);
             await Task.Run(() => results.FollowAsync(SourceOf(cluster), opening), default);
             var fault = await opening;
             results.Finish(listed: []).ForEach(errors.WriteLine);
@@ -106,12 +116,28 @@ internal static class RemoteConsole
         }
     }
 
+    /// <summary>The URL for frameworks, which differs from that of a control port.</summary>
+    private static async Task<string> FindMasterAsync(
+        ControlClient client, Uri address, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var connection = await client.ConnectAsync(cancellationToken);
+            return connection?.FindMaster(address) ?? address.OriginalString;
+        }
+        catch (Exception error) when (error is JsonException or ControlException)
+        {
+            // A server other than a mock answers at this address; the console reports that.
+            return address.OriginalString;
+        }
+    }
+
     /// <returns>The internal error; null if the user quit.</returns>
     private static async Task<Exception?> OpenAsync(
         ConsoleSettings settings,
         ConsoleFacts facts,
         ControlClient client,
-        (Uri Address, RemoteCluster Cluster) mock,
+        (string MasterUrl, RemoteCluster Cluster) mock,
         CancellationToken cancellationToken)
     {
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -122,7 +148,7 @@ internal static class RemoteConsole
         cluster.ProblemChanged += console.ShowConnection;
         cluster.Restarted += () => _ = BeginRunAsync(console, client, stop.Token);
         console.OfferChecks(cluster.Checks);
-        console.Attach(cluster, cluster.Traffic, cluster.Journal, mock.Address.OriginalString);
+        console.Attach(cluster, cluster.Traffic, cluster.Journal, mock.MasterUrl);
         cluster.Start();
         var stopped = Task.Delay(Timeout.InfiniteTimeSpan, stop.Token);
         await Task.WhenAny(console.Ended, stopped);
