@@ -40,14 +40,14 @@ internal sealed class AgentTotals
     /// <summary>Notes how the resources of all agents so far differ from their totals.</summary>
     public void NoteDifferences(ImportNotes notes)
     {
-        Note(_unassigned, "no role in the file, unreserved here");
-        Note(_surplus, "more than the total in the file, left out");
+        Note(_unassigned, "unreserved here, since the file gives them no role");
+        Note(_surplus, "left out, since they exceed the total in the file");
 
         void Note(List<ResourceSet> differences, string text)
         {
             var amounts = ResourceSet.Sum(differences).ToWire(Format)
                 .Select(resource => ResourceText.Write([resource]));
-            notes.Add("agent", $"{string.Join(';', amounts)} in all: {text}", differences.Count);
+            notes.Add("agent", $"{string.Join(';', amounts)} are {text}", differences.Count);
         }
     }
 

@@ -10,8 +10,8 @@ public sealed class AgentTotalTests
 
     private const string Cpus = """{"name": "cpus", "type": "SCALAR", "scalar": {"value": 2}}""";
     private const string Whole = "cpus:8;mem:9216;ports:[1-9];disk:0";
-    private const string Unassigned = " in all: no role in the file, unreserved here";
-    private const string Surplus = " in all: more than the total in the file, left out";
+    private const string Unassigned = " are unreserved here, since the file gives them no role";
+    private const string Surplus = " are left out, since they exceed the total in the file";
 
     [Theory]
     [InlineData(
