@@ -96,10 +96,10 @@ internal sealed partial class MasterFinder(DemoOptions options)
         (int)response.StatusCode is >= 301 and <= 308;
 
     // A URL may begin with the prefix of a proxy, and may end with a path of the master.
-    private static Uri RootOf(Uri url) => new(url, $"{OwnPath().Replace(url.AbsolutePath, "")}/");
+    private static Uri RootOf(Uri url) =>
+        new(url, $"{OwnPath().Replace(url.AbsolutePath.TrimEnd('/'), "")}/");
 
-    [GeneratedRegex(
-        "(/master)?(/api/v1(/scheduler)?|/mesosmock/v1|/health|/redirect|/state)?/*$")]
+    [GeneratedRegex("(/master)?(/api/v1(/scheduler)?|/mesosmock/v1|/health|/redirect|/state)?$")]
     private static partial Regex OwnPath();
 
     // Each search starts at a different master, so that a hanging master does not block every
