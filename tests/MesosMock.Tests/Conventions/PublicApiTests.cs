@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using PublicApiGenerator;
 
 namespace MesosMock.Tests.Conventions;
@@ -25,6 +26,9 @@ public sealed class PublicApiTests
         {
             IncludeAssemblyAttributes = false,
             TreatRecordsAsClasses = false,
+
+            // It names a type of the compiler, whose number changes with each new member.
+            ExcludeAttributes = [typeof(AsyncIteratorStateMachineAttribute).FullName!],
         });
 
         Golden.Verify($"Api/{name}.txt", api.ReplaceLineEndings("\n") + "\n");
