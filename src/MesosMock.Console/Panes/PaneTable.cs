@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Panes;
 
 /// <summary>All panes. To add one, add its class here; see
-/// docs/contributing/ARCHITECTURE.md.</summary>
+/// docs/contributing/WRITING_A_FAULT.md.</summary>
 internal static class PaneTable
 {
     public static IReadOnlyList<Pane> Create(ConsoleSources sources)

@@ -54,7 +54,7 @@ public static partial class FaultPage
         - The [seed](../SEEDS.md#seeds) decides when a rule fires; call order and other rules
           don't.
         - A changed rule also applies to open streams.
-        - Healing stops a fault. *Healing* in an entry says what happens to the fault's effects.
+        - Healing stops a fault. *Undo* in an entry says what happens to the fault's effects.
         - *To survive* ends with its sources: issues on GitHub, or files of Apache Mesos.
         - A task's *successors* are its replacements, and later tasks with a name that only it had.
         - "(TASK_LOST)" after a state is what a framework without PARTITION_AWARE gets instead.
