@@ -7,6 +7,7 @@ namespace MesosMock.Client.Control;
 
 /// <summary>Reads the JSON of the control API. The types that the executable reads are listed
 /// here, because the native program has no reflection.</summary>
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(ActionReport))]
 [JsonSerializable(typeof(CheckListing))]
 [JsonSerializable(typeof(LineChecks))]

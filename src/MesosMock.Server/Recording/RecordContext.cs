@@ -7,6 +7,7 @@ namespace MesosMock.Server.Recording;
 /// durations exactly. Source-generated, since a native build has no reflection for this.</summary>
 [JsonSourceGenerationOptions(
     Converters = [typeof(DistributionConverter), typeof(BytesConverter)],
+    GenerationMode = JsonSourceGenerationMode.Metadata,
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     UseStringEnumConverter = true)]
 [JsonSerializable(typeof(ClusterOptions))]

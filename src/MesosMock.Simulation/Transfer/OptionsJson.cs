@@ -8,7 +8,9 @@ namespace MesosMock.Simulation.Transfer;
 /// <summary>Sends the cluster's options to a remote console as JSON, so a new option needs no
 /// serialization code.</summary>
 [JsonSourceGenerationOptions(
-    Converters = [typeof(DistributionConverter)], UseStringEnumConverter = true)]
+    Converters = [typeof(DistributionConverter)],
+    GenerationMode = JsonSourceGenerationMode.Metadata,
+    UseStringEnumConverter = true)]
 [JsonSerializable(typeof(ClusterOptions))]
 internal sealed partial class OptionsJson : JsonSerializerContext
 {
