@@ -273,7 +273,8 @@ internal sealed class HeadlessConsole : IDisposable
             {
                 var letter = cells[y, x].Grapheme;
                 row.Append(letter);
-                if (Terminal.Gui.Text.StringExtensions.GetColumns(letter) > 1)
+                var isAscii = letter is [< '\u0080'];
+                if (!isAscii && Terminal.Gui.Text.StringExtensions.GetColumns(letter) > 1)
                 {
                     x++;
                 }
