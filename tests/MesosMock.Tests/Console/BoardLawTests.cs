@@ -29,7 +29,7 @@ public sealed class BoardLawTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Seeds))]
     public void Each_agent_appears_once_no_trouble_is_hidden_and_no_failure_moves_an_agent(
         int block)
@@ -56,7 +56,7 @@ public sealed class BoardLawTests
         Assert.InRange(troubles, 100, int.MaxValue);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Seeds))]
     public void The_cursor_keeps_its_subject_in_each_terminal_and_one_key_visits_all_trouble(
         int block)
@@ -86,7 +86,7 @@ public sealed class BoardLawTests
         Assert.InRange(troubles, 2, int.MaxValue);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Seeds))]
     public void Enter_leads_from_any_cell_to_a_size_with_tasks_and_Escape_leads_back(int block)
     {

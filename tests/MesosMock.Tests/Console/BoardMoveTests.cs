@@ -5,7 +5,7 @@ public sealed class BoardMoveTests
 {
     private static readonly string[] Moves = ["Up", "Down", "Left", "Right", "Home", "End"];
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(5, 1, 100, 30, "Card")]
     [InlineData(12, 3, 80, 24, "Row")]
     [InlineData(24, 2, 120, 35, "Row")]
@@ -35,7 +35,7 @@ public sealed class BoardMoveTests
         Assert.InRange(CountMostPresses(console, [.. goals]), 1, 5);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("S16", "Right", "S18")]
     [InlineData("S18", "Left", "S16")]
     [InlineData("S16", "Left", "rack r2")]

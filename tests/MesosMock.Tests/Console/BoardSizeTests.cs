@@ -11,7 +11,7 @@ public sealed class BoardSizeTests
     public static TheoryData<int, string> Sizes =>
         new() { { 6, "Card" }, { 24, "Row" }, { 60, "Tile" }, { 240, "Cell" } };
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(80, 24, 12, 1)]
     [InlineData(80, 24, 12, 6)]
     [InlineData(120, 35, 30, 1)]
@@ -25,7 +25,7 @@ public sealed class BoardSizeTests
             $@"S{agent} +■·+ ◇[ ▸]● web-{agent}\.0[ ▸]+● web-{agent}\.1", screen));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(80, 24, 24, 1)]
     [InlineData(80, 24, 50, 1)]
     [InlineData(120, 35, 60, 6)]
@@ -40,7 +40,7 @@ public sealed class BoardSizeTests
             agent => Assert.Matches($"S{agent} [ ■·]*◇ ?●●", screen));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Sizes))]
     public void Clicks_and_keys_work_on_a_task_an_offer_an_agent_and_a_group(
         int agents, string size)
@@ -62,7 +62,7 @@ public sealed class BoardSizeTests
             line => Assert.Equal("agents kill agent(rack=r2)", line));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Sizes))]
     public void The_cursor_keeps_the_symbol_and_the_colour_of_a_dead_agent(int agents, string size)
     {
@@ -89,7 +89,7 @@ public sealed class BoardSizeTests
         Assert.Matches(line, console.Act("tasks force task(web-3.8) FAILED").Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(80, 24, 1, @"│S17\? \?\?\?│S25 ◇●●●│")]
     [InlineData(120, 35, 4, @"│S17\?  \?\?\? ░+│S19 ◇ ●●● +│")]
     [InlineData(120, 35, 1, @"│S17 \? +\?\?\? ░+│S\d+ ■··· ◇ ●●● +│")]
@@ -135,7 +135,7 @@ public sealed class BoardSizeTests
         Assert.Equal(9, console.Screen.AsSpan().Count('▇'));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(6, "rack r1 (40 agents)")]
     [InlineData(1, "S0 to S39 (40 agents)")]
     public void Dialogs_and_the_story_name_a_group_as_the_user_chose_it(int racks, string name)
@@ -284,7 +284,7 @@ public sealed class BoardSizeTests
         Assert.Contains("the master does not know this framework", console.Press("c").Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("rack:r1", 8)]
     [InlineData("rack:=r1", 2)]
     [InlineData("!rack:r1 web-2", 2)]

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>The console's first screen, the board: what it shows, and what its keys do.</summary>
 public sealed class BoardTests
 {
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("f fail/drop task", "f f", "tasks force task(work-0.1) FAILED")]
     [InlineData("f fail/drop task", "f d", "tasks force task(work-0.1) DROPPED")]
     [InlineData("c partition", "c", "agents partition agent(S0)")]
@@ -102,7 +102,7 @@ public sealed class BoardTests
         Assert.Matches(@"✖ S1 killed +\? S0 partitioned, 0:52 left", console.Screen.Split('\n')[0]);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("f f")]
     [InlineData("4 f f")]
     public void An_ended_task_with_no_replacement_stays_on_screen_until_the_cursor_moves(
@@ -118,7 +118,7 @@ public sealed class BoardTests
         Assert.DoesNotMatch("✖ work-0.1|work-0.1 +✖", console.Press("Esc Down z").Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(500, "by rack")]
     [InlineData(10_000, "by rack · 21 agents per symbol")]
     public void Many_agents_are_shown_as_cells_in_groups_that_keep_their_order(

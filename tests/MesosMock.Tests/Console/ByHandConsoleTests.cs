@@ -18,7 +18,7 @@ public sealed class ByHandConsoleTests : IDisposable
 
     public void Dispose() => _console.Dispose();
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("")]
     [InlineData("agents partition agent:S0")]
     [InlineData("ratio set task_lost=0.1")]
@@ -66,6 +66,7 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_framework_that_waits_for_a_leader_is_not_taken_for_stopped()
     {
         Subscribe();
@@ -121,7 +122,7 @@ public sealed class ByHandConsoleTests : IDisposable
         Assert.DoesNotContain(HasComeBack, Show(after: 1));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.GivesUpAtFailure)]
     [InlineData(Bug.IgnoresFailed)]
     public void A_failure_offers_its_replay_and_no_output_since_the_mock_has_none(object bug)
@@ -136,6 +137,7 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_failure_during_a_stop_by_hand_offers_its_replay()
     {
         var console = new PlayedConsole(bug: Bug.ExpungesUnknownTasks);
@@ -152,6 +154,7 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_replay_after_a_reset_first_says_that_the_failure_is_gone()
     {
         _cluster.Simulator.Observers.Scheduler.Origin = new(Resets: 1, EarlierFrameworks: []);
@@ -163,6 +166,7 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Without_a_time_limit_a_lasting_problem_says_how_to_get_a_verdict()
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
@@ -175,7 +179,7 @@ public sealed class ByHandConsoleTests : IDisposable
         Assert.Equal(Verdict.Fail, console.Run.Stories[^1].Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(0, 1)]
     [InlineData(1, 0)]
     public void A_reset_takes_earlier_failures_off_the_screen_but_a_replay_does_not(

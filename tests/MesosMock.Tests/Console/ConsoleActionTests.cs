@@ -16,6 +16,7 @@ public sealed class ConsoleActionTests
     public static TheoryData<char> Letters => [.. ChaosMenus.States.Select(one => one.Letter)];
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_command_palette_of_the_console_lists_every_action()
     {
         using var console = new DrivenConsole().Press(":");
@@ -38,7 +39,7 @@ public sealed class ConsoleActionTests
         });
     }
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [MemberData(nameof(NamesInMenus))]
     public void A_menu_letter_runs_the_action_that_it_is_labelled_with(string name)
     {
@@ -60,7 +61,7 @@ public sealed class ConsoleActionTests
         ItSucceeded(console, name);
     }
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [MemberData(nameof(NamesWithoutTargets))]
     public void A_palette_entry_runs_the_action_that_it_names(string name)
     {

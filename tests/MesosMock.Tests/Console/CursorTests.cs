@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>Where the console's cursor goes by itself, and which target it selects.</summary>
 public sealed class CursorTests
 {
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("Right f f", "work-1.4")]
     [InlineData("Right 4 f f", "work-1.4")]
     [InlineData("Right 4 K y", "work-1.4")]

@@ -42,6 +42,7 @@ public sealed class FailureSearchTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_console_finds_each_failure_by_all_its_keywords_and_as_a_valid_action()
     {
         using var console = new DrivenConsole();

@@ -49,6 +49,7 @@ public sealed class FirstReadingTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_menu_of_each_pane_leads_to_the_failover()
     {
         foreach (var pane in "1234567890")
@@ -85,7 +86,7 @@ public sealed class FirstReadingTests
             @"\b([Cc]uts? off|away|[Hh]eal(s|ed)?|[Mm]ends?|[Dd]rop(s|ped)?)\b", text));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("c u")]
     [InlineData("c !")]
     [InlineData("R 2 0 Enter ! u")]

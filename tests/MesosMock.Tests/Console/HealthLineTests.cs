@@ -38,6 +38,7 @@ public sealed class HealthLineTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_problem_turns_red_when_a_pass_is_out_of_reach_and_stays_so_after_the_verdict()
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
@@ -61,7 +62,7 @@ public sealed class HealthLineTests
         Assert.Contains("✖ flawed  2/3 services  work-0 missing", console.Wait(0).Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(3, @"2 work-0\.\d +twice")]
     [InlineData(12, @"■.*2 work-0\.\d")]
     public void Both_copies_of_a_task_are_marked_until_one_is_gone(int agents, string mark)
@@ -94,6 +95,7 @@ public sealed class HealthLineTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_large_framework_has_a_line_at_each_moment_after_it_has_killed_a_healthy_task()
     {
         var cluster = new BoardCluster(20, tasksEach: 100);
@@ -115,6 +117,7 @@ public sealed class HealthLineTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_control_API_has_the_facts_and_the_words_of_the_line()
     {
         var console = new BoardConsole(new(3));

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>A hint names the key that <c>[keys]</c> has chosen.</summary>
 public sealed class HintKeyTests
 {
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("stories", "Right K y", "F5 for all verdicts")]
     [InlineData("back", "3 / z z z Enter", "press F5 to clear it")]
     [InlineData("all", "4 / F A I L Enter", "F5 to see ended tasks")]

@@ -8,7 +8,7 @@ public sealed class LanePictureTests
     private const string Fail = "tasks force task({task}) FAILED";
     private const string Partition = "agents partition agent({agent}) --return-after 20s";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(Bug.None, Fail, @"━✖[·▒]*━{20,} +back after")]
     [InlineData(Bug.IgnoresFailed, Fail, @"━✖·{20,} +missing for 40 s")]
     [InlineData(Bug.None, "agents kill agent({agent})", @"agent S\d +━+\?{20,} +killed for 40 s")]

@@ -34,7 +34,7 @@ public sealed class LastingFailureTests
         .. FaultCatalogue.All.Select(fault => fault.Id),
     ];
 
-    [Theory]
+    [SampledTheory(10)]
     [MemberData(nameof(Failures))]
     public void A_failure_with_an_undo_line_is_listed_and_can_be_ended(string name)
     {

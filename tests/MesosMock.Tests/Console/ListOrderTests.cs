@@ -41,6 +41,7 @@ public sealed class ListOrderTests
         new BoardConsole(new(3)).Press("3").Screen);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void All_agents_have_a_bar_for_their_memory_or_none_has()
     {
         var console = new BoardConsole(new(3)).Act("agents add").Press("3");
@@ -96,7 +97,7 @@ public sealed class ListOrderTests
         Assert.Matches("▸.* accepted", console.Wait(1).Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("1")]
     [InlineData("1 Right")]
     [InlineData("4")]

@@ -8,7 +8,7 @@ public sealed class ResetQuestionTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, 0, false)]
     [InlineData(Bug.None, 30, true)]
     [InlineData(Bug.IgnoresFailed, 0, true)]
@@ -28,7 +28,7 @@ public sealed class ResetQuestionTests
         Assert.Equal(["cluster reset"], console.Lines);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(0, true)]
     [InlineData(null, false)]
     public void An_export_covers_its_story_or_all_of_them(int? story, bool asks)

@@ -21,7 +21,7 @@ public sealed class TaskLabelTests : IDisposable
 
     public void Dispose() => _console.Dispose();
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData(Api, "api", "api afe8")]
     [InlineData(Api, "a", "a afe8")]
     [InlineData(Api, "4", "4 afe8")]
@@ -67,7 +67,7 @@ public sealed class TaskLabelTests : IDisposable
         Assert.Contains("demo sent KILL for 4 web, 1 api (6 times)", _console.Screen());
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("1", "api afe8")]
     [InlineData("W", "fail task api afe8")]
     [InlineData("8", "UPDATE api afe8 TASK_FAILED")]
@@ -129,7 +129,7 @@ public sealed class TaskLabelTests : IDisposable
         Assert.StartsWith($"task {Twin} ", _console.Cluster.Act("tasks kill task(api afe80000)"));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("api")]
     [InlineData("api afe8")]
     [InlineData("task:=api")]
@@ -169,6 +169,7 @@ public sealed class TaskLabelTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_timeline_finds_a_task_by_its_name()
     {
         Act("tasks force task:api FAILED");

@@ -18,7 +18,7 @@ public sealed class TasksPaneTests
         Assert.DoesNotMatch("║.*web-1 .*FAILED", console.Screen());
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("time speed 10", 10)]
     [InlineData("time speed 0.1", 0.1)]
     [InlineData("time pause", 0)]

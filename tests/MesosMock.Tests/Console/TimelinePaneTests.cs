@@ -17,6 +17,7 @@ public sealed class TimelinePaneTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Entries_that_arrive_while_the_timeline_reads_the_journal_are_shown_once()
     {
         _journal.Add(6);

@@ -13,7 +13,7 @@ public sealed class WideTextTests
         { "q\u0301q\u0323\u0308", "QQ" },
     };
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Names))]
     public void Names_shift_nothing_on_cards_rows_tiles_and_cells(string name, string ascii)
     {
@@ -26,7 +26,7 @@ public sealed class WideTextTests
             new BoardConsole(new(agents, prefix: prefix)).Press("Down Down").Screen;
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("订", "QQ", 2, 120)]
     [InlineData("q\u0301", "Q", 30, 80)]
     public void Names_shift_nothing_in_panes_and_dialogs(

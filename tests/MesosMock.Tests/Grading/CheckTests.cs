@@ -75,7 +75,7 @@ public sealed class CheckTests
         Assert.Equal(OfServices[bug], Problems(grade));
     }
 
-    [SampledTheory(6)]
+    [SampledTheory(1)]
     [MemberData(nameof(Bugs))]
     public async Task A_framework_bug_fails_the_first_grading_check_that_is_meant_to_find_it(
         Bug bug)
@@ -250,6 +250,7 @@ public sealed class CheckTests
         CheckCatalogue.All.Select(check => check.Id).Order());
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Each_grading_check_can_be_printed_as_a_valid_scenario_file()
     {
         foreach (var check in CheckCatalogue.All)

@@ -112,7 +112,7 @@ public sealed class DeepBugTests
         Assert.Contains(JudgementText.CanLaunch, grade.Checks[1].Unverified);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(true, "scheduler-restart lost")]
     [InlineData(false, "scheduler-restart n/a")]
     public async Task The_quick_profile_restarts_only_a_framework_that_has_a_place_for_its_state(

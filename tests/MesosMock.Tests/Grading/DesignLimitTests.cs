@@ -78,7 +78,7 @@ public sealed class DesignLimitTests
         Assert.Equal(word, await WordAsync(traits, CheckCatalogue.Baseline));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(60, 1, "pass")]
     [InlineData(5, 60, "slow")]
     public async Task A_late_relaunch_is_graded_slow_unless_the_task_was_unreachable(
@@ -96,6 +96,7 @@ public sealed class DesignLimitTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_grading_check_waits_equally_long_for_a_relaunch_whatever_ran_before_it()
     {
         var traits = new FrameworkTraits(Bug.WaitsForUnreachable);

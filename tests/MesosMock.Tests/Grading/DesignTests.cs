@@ -56,7 +56,7 @@ public sealed class DesignTests
                 + $"{NotPassed(grade).Replace(", ", "\n")}\n");
     }
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [InlineData("gang", Bug.KillsTasksWhenSubscribed, "stream-closed wrong")]
     [InlineData("gang", Bug.CountsEachFailedUpdate, "update-twice wrong")]
     [InlineData("gang", Bug.KillsOnlyOnce, "kill-lost lost")]

@@ -23,7 +23,7 @@ public sealed class GradeClusterTests
         crash_after = "1s"
         """;
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Configuration, "allow_task_directives speed crash_after")]
     [InlineData("emulation.resources.competitors = 1", "competitors")]
     public void Grade_warns_only_about_the_configuration_settings_that_it_ignores(
@@ -57,7 +57,7 @@ public sealed class GradeClusterTests
         });
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.IgnoresLost, "agent-new-id lost")]
     public async Task Configuration_settings_that_grade_applies_do_not_change_its_verdicts(

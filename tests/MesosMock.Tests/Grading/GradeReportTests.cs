@@ -163,7 +163,7 @@ public sealed class GradeReportTests
         Assert.StartsWith("::warning title=agent-dies weak::", lines[10]);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("lost", 0)]
     [InlineData("dead", 0)]
     [InlineData("fail", 0)]

@@ -178,7 +178,7 @@ public sealed class GraderTests
         Assert.Equal(("", 13), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData(Bug.RelaunchesLate, "agent-gone", 120, "agent-gone slow")]
     [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost weak")]
     [InlineData(Bug.None, "stream-one-way", 8, "")]

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Grading;
 /// <summary>The verdicts and causes of <c>grade</c> for queues and batch frameworks.</summary>
 public sealed class JobCheckTests
 {
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [InlineData(Stated, "task-rare-ends", "", "drops-killed", "lost", "did not run again")]
     [InlineData(Unstated, "task-lost", "", "drops-lost", "weak", @"work-\d+ did not run again")]
     [InlineData(Stated, "task-lost", "", "drops-lost", "lost", @"work-\d+ did not run again")]

@@ -138,7 +138,7 @@ public sealed class ProtocolCoverageTests
         Assert.Equal((null, 1), (handling.ExitCode, crashing.ExitCode));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.CrashesAtExecutorFailure, "task-rare-ends dead")]
     public async Task A_grade_check_sends_a_FAILURE_event_to_a_framework_with_a_custom_executor(

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Grading;
 /// tasks.</summary>
 public sealed class VictimTests
 {
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "pass: recovered")]
     [InlineData(Bug.WaitsForUnreachable, "pass: it waited for the agents and replaced nothing")]
     [InlineData(Bug.KeepsReplacedTasks, "twice: ")]

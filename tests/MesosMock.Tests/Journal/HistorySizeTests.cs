@@ -7,6 +7,7 @@ namespace MesosMock.Tests.Journal;
 public sealed class HistorySizeTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_test_reads_only_the_newest_of_large_calls_and_tasks()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 12));

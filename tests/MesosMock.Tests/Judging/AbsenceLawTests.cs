@@ -37,7 +37,7 @@ public sealed class AbsenceLawTests
             .Select(fault => $"fault add {fault.Id} --target agent(S3)"),
     ];
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [MemberData(nameof(Failures))]
     public void A_failure_has_the_same_verdict_if_the_framework_is_away(string failure)
     {

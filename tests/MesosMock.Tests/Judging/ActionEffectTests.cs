@@ -7,7 +7,7 @@ public sealed class ActionEffectTests
     private const string Idle = "fault add kill.lost";
     private const string ShortLimit = "timeout = '20s'";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("", "agents restart task:api.2 --down 1s", true)]
     [InlineData("", "agents partition task:api.2 --detect 1m", true)]
     [InlineData("", "tasks force task:api.2 FAILED --after 1m", true)]

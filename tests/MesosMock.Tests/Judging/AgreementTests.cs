@@ -130,7 +130,7 @@ public sealed partial class AgreementTests
 
     public static TheoryData<string> Names => [.. Rows.Keys];
 
-    [SampledTheory(6)]
+    [SampledTheory(1)]
     [MemberData(nameof(Names))]
     public async Task All_ways_of_judging_a_framework_recovery_give_the_same_verdict(
         string name)

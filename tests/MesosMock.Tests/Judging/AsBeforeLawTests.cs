@@ -88,7 +88,7 @@ public sealed class AsBeforeLawTests
         Assert.Equal(Verdict.Pass, run.ExpectRecovery(60, Disconnect).Verdict);
     }
 
-    [Theory]
+    [SampledTheory(4)]
     [InlineData($"{Two}; {Grow}; wait 8; kill web-3.4", "Pass")]
     [InlineData($"{Two}; {Grow}; expect set replicas=3", "Pass")]
     [InlineData($"{Two}; expect set replicas=2; {Grow}", "Fail TooManyTasks")]

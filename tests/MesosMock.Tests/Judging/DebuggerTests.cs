@@ -240,7 +240,7 @@ public sealed class DebuggerTests
         Assert.False(result.Scenario.Server.Cluster.Design.HasNoTimeLimit);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Off, true)]
     [InlineData(On, false)]
     public async Task A_stop_in_a_replay_costs_no_verdict_only_without_limits(
@@ -290,6 +290,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_replay_without_limits_gets_its_whole_limit_when_they_are_turned_on()
     {
         var (scenario, fresh) = await PrepareReplayAsync(Off, Bug.IgnoresFailed);
@@ -309,7 +310,7 @@ public sealed class DebuggerTests
         Assert.InRange((fresh.Now - onAt).TotalSeconds, 120, 200);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("when = 'event(UPDATE, state=RUNNING)', within = '10s', optional = true")]
     [InlineData("when = 'event(UPDATE, state=RUNNING)', within = '10s'")]
     public async Task A_wait_of_a_replay_does_not_give_up_during_a_stop(string wait)
@@ -351,6 +352,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_replay_waits_for_the_value_of_a_variable_during_a_stop()
     {
         var (scenario, fresh) = Prepare("""

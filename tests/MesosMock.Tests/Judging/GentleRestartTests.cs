@@ -43,6 +43,7 @@ public sealed class GentleRestartTests
     }
 
     [LinuxFact("It needs signals.")]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_process_gets_SIGTERM_only_when_asked_and_even_if_it_is_paused()
     {
         const string Script = "trap 'echo got TERM; exit' TERM; echo ready; sleep 600 & wait";

@@ -10,7 +10,7 @@ public sealed class HealthCheckVerdictTests
     private const string AllWell = "healthy = 'count(task(healthy=true)) >= 3'";
     private const string Counted = "healthy = 'count(task(state=RUNNING)) == 3'";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(RollingBug.None, Flap, "", "Pass")]
     [InlineData(RollingBug.None, Sicken, "", "Pass")]
     [InlineData(RollingBug.None, Sicken, AllWell, "Pass")]

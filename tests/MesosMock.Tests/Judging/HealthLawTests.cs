@@ -15,7 +15,7 @@ public sealed class HealthLawTests
 
     public static TheoryData<Bug> Bugs => [.. Enum.GetValues<Bug>()];
 
-    [SampledTheory(8)]
+    [SampledTheory(1)]
     [MemberData(nameof(Designs))]
     public void The_line_of_each_design_agrees_with_its_judges(string design)
     {
@@ -27,7 +27,7 @@ public sealed class HealthLawTests
         Assert.Contains(seen, one => one.HasOpenProblem);
     }
 
-    [SampledTheory(16)]
+    [SampledTheory(1)]
     [MemberData(nameof(Bugs))]
     public void The_line_of_each_bug_agrees_with_its_judges(Bug bug)
     {
@@ -48,7 +48,7 @@ public sealed class HealthLawTests
         Assert.Contains((HealthState.Failing, false, false), seen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.IgnoresLost, 2)]
     [InlineData(Bug.KeepsReplacedTasks, 3)]
     [InlineData(Bug.NeverResubscribes, 1)]

@@ -36,7 +36,7 @@ public sealed class JobAccountTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 150)];
 
-    [SampledTheory(10)]
+    [SampledTheory(1)]
     [MemberData(nameof(Seeds))]
     public void The_account_of_a_random_job_framework_equals_its_own_record(int seed)
     {

@@ -9,7 +9,7 @@ public sealed class LastingCauseTests
 {
     private const string Loop = "tasks crash-loop task({task}) --for 100s";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData($"{Loop} after=1s")]
     [InlineData($"{Loop} after=20s")]
     [InlineData("fault add conn.reset --every 12s --for 100s")]

@@ -48,7 +48,7 @@ public sealed class NoEffectLawTests
     public static TheoryData<string> IdleLines =>
         [.. Idle.Except([Withhold]), EmptyAgent, "agents kill agent(S0)", "fault add kill.lost"];
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [MemberData(nameof(Names))]
     public void An_idle_action_changes_no_verdict_during_the_problem_or_the_calm_time(string name)
     {
@@ -105,7 +105,7 @@ public sealed class NoEffectLawTests
         Assert.Equal([Verdict.Pass, Verdict.Pass], stories.Select(story => story.Verdict));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("agents add")]
     [InlineData("ratio set delay_task_starting=1ms")]
     [InlineData("agents oversubscribe all cpus:1")]
@@ -143,7 +143,7 @@ public sealed class NoEffectLawTests
         Assert.Equal(Verdict.Pass, (await PlayAsync(row, text)).Verdict);
     }
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [MemberData(nameof(IdleLines))]
     public async Task The_export_of_a_slow_recovery_is_weak_without_the_idle_action(string lines)
     {
@@ -155,7 +155,7 @@ public sealed class NoEffectLawTests
         Assert.Equal(Verdict.Pass, (await PlayAsync(Rows["just in time"], export)).Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("slow", false)]
     [InlineData("just in time", true)]
     [InlineData("no replacement", true)]

@@ -141,7 +141,7 @@ public sealed class OtherWorkLawTests
         Assert.Equal(Verdict.Weak, run.Act(Fail, 30).Verdict);
     }
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [InlineData(Purpose.Apps, "db", "", 20, "Weak")]
     [InlineData(Purpose.Apps, null, "", 20, "Pass")]
     [InlineData(Purpose.Apps, "db", "false", 20, "Fail")]

@@ -10,7 +10,7 @@ public sealed class OtherWorkRuleTests
     private const string Needless = "Weak HealthyTaskKilled";
     private const string Uncertain = "Weak ReplacementUncertain";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData($"{Returned}; kill web.1", "Pass")]
     [InlineData($"{Returned}; kill web.4", "Pass")]
     [InlineData($"{Returned}; kill web.2", "Pass")]

@@ -91,7 +91,7 @@ public sealed class OwnClockLawTests
         }
     }
 
-    [Theory]
+    [SampledTheory(5)]
     [InlineData($"{Named}; wait 8; kill a", "Pass")]
     [InlineData($"{Named}; wait 8; fail a", Unkilled)]
     [InlineData($"{Named}; wait 8; kill d", "Pass")]

@@ -77,7 +77,7 @@ public sealed class QueuedJobTests
         Assert.Contains("a ran again after 4 min, behind 1 other job", run.Story.End);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(JobHabit.None, false)]
     [InlineData(JobHabit.StopsAtFailure, true)]
     public void A_long_queue_does_not_fail_under_a_ratio(JobHabit habit, bool fails)

@@ -14,6 +14,7 @@ public sealed class RatioLawTests
     private const int Services = 3;
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(1, Ratio)]
     [InlineData(2, "ratio set task_lost=0.3 task_failed=0.3 --every 4s")]
     public void A_correct_framework_has_one_steady_line_with_the_numbers_of_the_journal(
@@ -36,6 +37,7 @@ public sealed class RatioLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_partition_amid_a_ratio_never_takes_a_verdict_back()
     {
         var watch = new Watch(seed: 3, Bug.None) { ComparesFailures = false };
@@ -49,6 +51,7 @@ public sealed class RatioLawTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(Ratio)]
     [InlineData("tasks force task({task}) FAILED")]
     public void A_broken_framework_fails_once_and_has_no_countdown_afterwards(string line)
@@ -72,6 +75,7 @@ public sealed class RatioLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_countdown_does_not_run_backwards_while_another_ratio_restarts_the_limit()
     {
         var console = new PlayedConsole(120, 35, traits: new() { ForgottenWork = "work-0" });

@@ -22,7 +22,7 @@ public sealed class ReturnedCopyTests
         Assert.Equal(3, run.Cluster.View.Frameworks.Single().Tasks.Count);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Interruptions))]
     public void A_framework_that_keeps_both_copies_is_not_blamed_for_a_launch(string interruption)
     {

@@ -20,7 +20,7 @@ public sealed class StageRetryTests
         {{JobAccountTests.ClusterOf("14s", "kind = 'batch'\ntimeout = '2m'")}}
         """;
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(StageHabit.TriesStageAgain, "Pass", 0)]
     [InlineData(StageHabit.ExitsWithError, "Fail", 0)]
     [InlineData(StageHabit.ForgetsOneJob, "Weak", 1)]

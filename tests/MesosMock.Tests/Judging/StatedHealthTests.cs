@@ -82,7 +82,7 @@ public sealed class StatedHealthTests
         Assert.EndsWith("web: 2 running, not 3; api: 3, not 2", story.End);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.IgnoresFailed, Purpose.Service, Fail)]
     [InlineData(Bug.KillsTasksWhenSubscribed, Purpose.Service, "frameworks disconnect all")]
     [InlineData(Bug.IgnoresFailed, Purpose.Periodic, "tasks force task(state=RUNNING) FAILED")]
@@ -171,7 +171,7 @@ public sealed class StatedHealthTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(
         Bug.ReplacesWithOtherApp, "apps", "task-failed agent-returns", "api in place of web")]
     [InlineData(Bug.IgnoresFailed, "autoscaler", "task-failed", null)]

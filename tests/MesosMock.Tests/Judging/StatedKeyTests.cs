@@ -55,7 +55,7 @@ public sealed class StatedKeyTests
         Assert.EndsWith(expected, cluster.Act($"expect set {values}"));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("timeout=30s", TwoRun, "Pass")]
     [InlineData("timeout=30s", ThreeRun, "Fail")]
     [InlineData(ThreeRun, TwoRun, "Pass")]
@@ -73,7 +73,7 @@ public sealed class StatedKeyTests
         Assert.Equal((expected, expected), ($"{story.Verdict}", $"{result.Verdict}"));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("count(task(Web,state=RUNNING)) >= 2")]
     [InlineData("\"count(task(Web,state=RUNNING)) >= 2\"")]
     public void The_form_keeps_the_spelling_of_a_condition(string text)

@@ -45,7 +45,7 @@ public sealed class VerdictLawTests
         await AssertStallKeepsVerdictAsync(row, stall);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData(Bug.KeepsReplacedTasks, true, 8, 0.5, 8)]
     [InlineData(Bug.KeepsReplacedTasks, false, 3, 1.2, 8)]
     [InlineData(Bug.None, true, 8, 0.5, 8)]

@@ -41,7 +41,7 @@ public sealed class ReaderGrowthTests
             where excess is not null
             select $"seed {Seed}, {text}: {excess}");
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("[[step]]\nlet = { v# = 'count(task(*))' }\n")]
     [InlineData("[[step]]\nlet = { v# = 'count(task(*))' }\n[[step]]\ndo = '{w#}'\n")]
     public void The_cost_of_loading_a_scenario_grows_linearly_with_the_number_of_its_names(

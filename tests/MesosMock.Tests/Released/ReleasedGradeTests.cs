@@ -31,7 +31,7 @@ public sealed class ReleasedGradeTests
         Assert.Equal(stepsOldestFirst, steps.Distinct());
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("failover", Bug.None, "pass")]
     [InlineData("failover", Bug.RelaunchesWhenSubscribed, "fail")]
     [InlineData("rack", Bug.None, "pass")]
@@ -48,7 +48,7 @@ public sealed class ReleasedGradeTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Exports))]
     public async Task An_export_of_an_earlier_release_still_finds_its_bug(string release)
     {

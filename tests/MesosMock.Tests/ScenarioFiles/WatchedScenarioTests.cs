@@ -19,7 +19,7 @@ public sealed class WatchedScenarioTests
     private readonly List<ScenarioProgress> _seen = [];
     private int _stops;
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("time stop", 12, Bug.None, "Pass")]
     [InlineData("time stop", 19, Bug.None, "Pass")]
     [InlineData("time stop", 19, Bug.IgnoresFailed, "Fail")]

@@ -128,6 +128,7 @@ public sealed class BreakpointTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_remote_console_sees_a_breakpoint_hit()
     {
         _cluster.Act("break call(KILL)");

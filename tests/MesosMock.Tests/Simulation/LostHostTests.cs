@@ -59,7 +59,7 @@ public sealed class LostHostTests
             Table, (object[] row) => $"{row[0]}".StartsWith(name, StringComparison.Ordinal)));
     }
 
-    [Theory]
+    [SampledTheory(6)]
     [MemberData(nameof(Table))]
     public void A_job_finishes_only_if_its_host_and_its_executor_outlast_it(
         string lines, string ofCommand, string ofExecutor)

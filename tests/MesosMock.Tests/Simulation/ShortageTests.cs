@@ -155,7 +155,7 @@ public sealed class ShortageTests
         Assert.Null(StoryChoice.FindToReplay(run.Cluster.View));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("resources shortage", "fault list")]
     [InlineData("resources shortage for 1h", "heal")]
     [InlineData("resources shortage for 1h", "resources shortage 0")]

@@ -144,6 +144,7 @@ public sealed class TaskReasonTests
     /// <summary>A state and a reason may be combined in ways that Mesos never uses; nothing may
     /// break.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_task_can_be_forced_to_any_state_with_any_status_reason()
     {
         foreach (var state in Enum.GetValues<TaskState>())

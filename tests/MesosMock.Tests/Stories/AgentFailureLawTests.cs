@@ -54,6 +54,7 @@ public sealed class AgentFailureLawTests
     public static TheoryData<string> Failures => [.. OfSeveralAgents, .. OfOneAgent];
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_export_of_two_killed_agents_is_red_only_with_the_bug() =>
         (await LawOf(OfSeveralAgents[0]).PlayAsync(seeds: 4)).AssertLaw(rightMin: 1);
 

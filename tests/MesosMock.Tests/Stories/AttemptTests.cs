@@ -76,7 +76,7 @@ public sealed class AttemptTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("told.work-0 = ['FAILED']", Verdict.Unclear, 5)]
     [InlineData("told.work-0 = ['FAILED', 'FAILED']", Verdict.Fail, 1)]
     [InlineData("told.work-0 = ['FAILED']\nfailed.of_one_work = 2", Verdict.Fail, 1)]

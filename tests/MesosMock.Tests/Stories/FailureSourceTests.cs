@@ -84,7 +84,7 @@ public sealed class FailureSourceTests
         Assert.Equal(["task_lost_recovered", "agent_restarted", "resources_lost"], others);
     }
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [MemberData(nameof(SourceNames))]
     public async Task A_failure_from_the_file_has_a_failed_story_and_a_test_with_two_sides(
         string source)

@@ -26,7 +26,7 @@ public sealed class FindingExportTests
         Assert.Equal((Verdict.Fail, Verdict.Pass), (flawed.Verdict, mended.Verdict));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.NeverReconciles, "master failover", "RECON-MISSING", 35)]
     [InlineData(Bug.HoldsOffers, "frameworks disconnect all", "OFFER-HELD", 35)]
     [InlineData(

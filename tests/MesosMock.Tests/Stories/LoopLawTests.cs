@@ -6,11 +6,11 @@ namespace MesosMock.Tests.Stories;
 public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     [Fact]
-    public Task The_laws_of_the_loop_hold_for_a_few_frameworks() => AssertLawsAsync(1, 8);
+    public Task The_laws_of_the_loop_hold_for_a_few_frameworks() => AssertLawsAsync(1, 2);
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public Task The_laws_of_the_loop_hold_for_many_frameworks() => AssertLawsAsync(9, 322);
+    public Task The_laws_of_the_loop_hold_for_many_frameworks() => AssertLawsAsync(3, 328);
 
     [Fact]
     public Task A_weak_story_stays_weak_until_it_is_mended_for_a_few_frameworks() =>

@@ -18,7 +18,7 @@ public sealed class PlacementLawTests
 
     public static TheoryData<Flaw> Flaws => [.. Enum.GetValues<Flaw>()];
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [MemberData(nameof(Flaws))]
     public Task An_export_of_a_killed_agent_is_red_only_with_the_bug_in_a_few_runs(Flaw flaw) =>
         AssertLawAsync(flaw, agents: 2, runs: 4);
@@ -30,6 +30,7 @@ public sealed class PlacementLawTests
         AssertLawAsync(flaw, agents: 3, runs: 20);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_hits_the_replacement_of_an_earlier_failure_on_any_agent()
     {
         var run = StartWithSharedAgent(flaw: null, agents: 2, "tasks force task(work-1) KILLED");

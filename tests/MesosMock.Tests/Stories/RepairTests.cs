@@ -8,7 +8,7 @@ public sealed class RepairTests
     private const string Cut = "agents partition agent(S0) --return-after never";
     private const string CutTwo = "agents partition agent(S0,S2) --return-after never";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("undo", "undo", Bug.None, true)]
     [InlineData("heal", "undo all failures", Bug.None, true)]
     [InlineData("agents heal agent(S0)", "undo the failures of agent S0", Bug.None, true)]
@@ -27,7 +27,7 @@ public sealed class RepairTests
         Assert.Equal(recovers ? StoryOutcome.Recovered : StoryOutcome.Failed, story.Outcome);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData($"{Cut}@20;undo@130")]
     [InlineData($"{Cut}@20;agents heal agent(S0)@130")]
     [InlineData($"{CutTwo}@20;agents heal agent(S0)@130")]

@@ -34,7 +34,7 @@ public sealed class RestartLawTests
 
     public static TheoryData<Design> Designs => [.. Enum.GetValues<Design>()];
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [MemberData(nameof(Cases))]
     public async Task A_bug_that_needs_the_restart_fails_story_export_and_replay(
         Design design, When moment)
@@ -55,7 +55,7 @@ public sealed class RestartLawTests
         }
     }
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [MemberData(nameof(Cases))]
     public async Task A_correct_framework_passes_however_slow_its_user_is(
         Design design, When moment)
@@ -368,7 +368,7 @@ public sealed class RestartLawTests
         }
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData($"stop;2;{Fail};5", 1)]
     [InlineData($"{Fail};1;stop;1;start;1;stop;1;start;20", 2)]
     [InlineData($"{Fail};1;stop;1;other;20", 0)]

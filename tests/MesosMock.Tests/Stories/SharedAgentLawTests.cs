@@ -19,6 +19,7 @@ public sealed class SharedAgentLawTests
         (await PlayAsync(first: 7, count: 90)).AssertLaw(rightMin: 0.95);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_cannot_pass_if_the_framework_lets_no_tasks_share_an_agent()
     {
         var design = new PlacingDesign(Placing.OneAtATime, Services: 3, Stages: []);

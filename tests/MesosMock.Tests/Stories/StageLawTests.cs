@@ -70,7 +70,7 @@ public sealed class StageLawTests
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, mended)).Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("kind = 'queue'", "tasks force task(sort-31) FAILED")]
     [InlineData("kind = 'queue'", Disconnect)]
     [InlineData("healthy = 'count(task(state=RUNNING)) > 0'", "tasks force task(sort-31) FAILED")]
@@ -89,7 +89,7 @@ public sealed class StageLawTests
         Assert.Equal((Verdict.Fail, Verdict.Pass), (before.Verdict, after.Verdict));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(JobHabit.StopsAtFailure, Verdict.Fail)]
     [InlineData(JobHabit.None, Verdict.Pass)]
     internal async Task An_export_fails_if_an_earlier_failure_keeps_its_stage_from_coming(

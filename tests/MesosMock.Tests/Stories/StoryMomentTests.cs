@@ -31,7 +31,7 @@ public sealed class StoryMomentTests
         }
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [MemberData(nameof(Stories))]
     public async Task An_export_strikes_while_the_tasks_start_if_its_story_did(
         string line, int services, string stated)

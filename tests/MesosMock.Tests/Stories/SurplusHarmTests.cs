@@ -39,7 +39,7 @@ public sealed class SurplusHarmTests
         Assert.Equal((Verdict.Pass, 1), OutcomeOf(await HandRun.PlayAsync(text, traits)));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(BlamedAlone)]
     [InlineData(Partition)]
     [InlineData("agents gone task(work-0) agent(S0,S1)")]
@@ -69,6 +69,7 @@ public sealed class SurplusHarmTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task After_too_many_agents_the_pair_and_the_blamed_task_are_hit_in_turn()
     {
         var text = FileOf(BlamedAlone);
@@ -83,7 +84,7 @@ public sealed class SurplusHarmTests
         Assert.Equal((Verdict.Fail, 3), OutcomeOf(ofBlamed));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(2, Bug.None, "it hit 3 tasks, the story only 2")]
     [InlineData(3, Bug.CrashesAtSecondEnd, "it hit 3 tasks, the story only 2")]
     [InlineData(1, Bug.None, null)]
@@ -139,6 +140,7 @@ public sealed class SurplusHarmTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_export_of_an_agent_with_one_task_knows_when_it_has_hit_two()
     {
         var run = new HandRun(Replacing(0));

@@ -38,6 +38,7 @@ public sealed class TaskFailureLawTests
     public static TheoryData<string> Failures => [.. OfOneAgent, .. OfSeveralAgents];
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_export_of_two_lost_tasks_is_red_only_with_the_bug() =>
         AssertLawAsync(LawOf(OfOneAgent[0]), seeds: 2);
 

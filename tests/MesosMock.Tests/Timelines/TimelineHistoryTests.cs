@@ -103,6 +103,7 @@ public sealed class TimelineHistoryTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Thousands_of_failed_tasks_with_long_names_stay_within_the_bounds()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 1), new KeptJournal());

@@ -19,6 +19,7 @@ public sealed class RemoteSourcesTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_remote_console_evicts_old_journal_entries_at_its_limit()
     {
         var journal = new RemoteJournal();

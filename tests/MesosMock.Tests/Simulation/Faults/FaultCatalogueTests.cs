@@ -5,7 +5,7 @@ public sealed class FaultCatalogueTests
 {
     public static TheoryData<string> Ids => [.. FaultCatalogue.All.Select(fault => fault.Id)];
 
-    [Theory]
+    [SampledTheory(10)]
     [MemberData(nameof(Ids))]
     public void A_fault_with_probability_zero_changes_nothing(string id)
     {
@@ -16,7 +16,7 @@ public sealed class FaultCatalogueTests
         Assert.Equal(usual.Select(TextOf), off.Select(TextOf));
     }
 
-    [Theory]
+    [SampledTheory(10)]
     [MemberData(nameof(Ids))]
     public void A_dry_run_of_a_fault_is_reported_but_changes_nothing(string id)
     {

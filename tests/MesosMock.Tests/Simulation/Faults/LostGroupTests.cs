@@ -16,7 +16,7 @@ public sealed class LostGroupTests
         _cluster.Advance(1);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("--max 1", 0)]
     [InlineData("--target task(b-*)", 0)]
     [InlineData("--max 1 known_to_master=true", 2)]
