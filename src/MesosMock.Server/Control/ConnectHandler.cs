@@ -16,7 +16,11 @@ internal sealed class ConnectHandler(EndpointServices services)
     public Task ReferToPortAsync(HttpContext context)
     {
         context.Response.Headers[SharedCluster.Header] = services.ClusterId;
-        services.Urls.HasReferred |= ControlPath.Of(context).Route == Route;
+        if (ControlPath.Of(context).Route == Route)
+        {
+            services.Urls.HasReferred = true;
+        }
+
         var url = $"{services.Urls.OfControl(context)}{ControlEndpoint.Path}";
         return Refer(context, url).SendAsync(context);
     }
