@@ -2,8 +2,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;
 
-/// <summary>Keeps the fault <c>conn.refused</c> from locking tests out that connect at the master's
-/// port. A failed test heals nothing, and simulated time may stand still.</summary>
+/// <summary>The fault <c>conn.refused</c> also locks out the tests that connect at the master's
+/// port. This guard keeps that from lasting: a test that has failed does not heal its fault, and
+/// the fault does not expire while simulated time stands still.</summary>
 internal sealed class LockOutGuard(EndpointServices services)
 {
     /// <summary>The real time for which a refusal may keep all tests out.</summary>
