@@ -9,8 +9,9 @@ namespace MesosMock.Simulation.Judging;
 internal readonly record struct Silence(TimeSpan Since, Instant Began);
 
 /// <summary>Follows the silences of the subscribed frameworks, across stories and their judges. A
-/// debugger and a hang look the same, so a silence fails no framework. It tells which timed
-/// findings to withdraw, and which time an export leaves out.</summary>
+/// debugger and a hang look the same, so a silence fails no framework. The framework's line shows
+/// it, and an export may leave its time out. It can change a verdict when the time limits are off:
+/// the linter withdraws its timed findings, and a scenario waits for its end.</summary>
 internal sealed class Silences(Simulator simulator, Judges judges)
 {
     private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(250);
