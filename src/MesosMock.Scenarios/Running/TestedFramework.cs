@@ -105,8 +105,8 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     public bool IsSilent => (Problem is { Damage: Damage.Dead, IsFinal: false } && Doubt is null)
         || (Record is { } record && _simulator.Observers.Silences.Find(record) is not null);
 
-    /// <summary>Whether the framework has a problem that it must end itself.</summary>
-    public bool IsBlamed => Problem is { EndsByItself: false } && Doubt is null;
+    /// <inheritdoc cref="Recovery.IsOwed"/>
+    public bool IsBlamed => Recovery.IsOwed(Problem, Doubt);
 
     /// <summary>Whether the judge's history can say if the framework is steady. It cannot if a
     /// failure came before the replicas were learned.</summary>

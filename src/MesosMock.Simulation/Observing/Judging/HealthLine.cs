@@ -51,8 +51,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     /// <summary>Whether a story waits for the framework to mend something, and nothing keeps it
     /// from that.</summary>
-    public bool OwesRecovery => _ofStories?.Judge is { Doubt: null } judge
-        && ProblemOf(judge) is { EndsByItself: false };
+    public bool OwesRecovery =>
+        _ofStories?.Judge is { } judge && Recovery.IsOwed(ProblemOf(judge), judge.Doubt);
 
     /// <summary>The problem that keeps the stories open, and why the framework may not be to blame.
     /// Null until it has lasted longer than a replacement usually takes.</summary>

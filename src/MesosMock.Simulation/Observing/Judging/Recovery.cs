@@ -61,6 +61,11 @@ internal sealed class Recovery
 
     public static Decision Failed(Problem problem) => new(new(Verdict.Fail, problem), true);
 
+    /// <summary>Whether a framework has a problem that it must end itself, and nothing keeps it
+    /// from that.</summary>
+    public static bool IsOwed(Problem? problem, Doubt? doubt) =>
+        problem is { EndsByItself: false } && doubt is null;
+
     private static bool WaitsForReturn(Problem? problem, PlannedStep? planned) =>
         problem?.Guess == Guess.ReplacesUnreachable && planned is { IsReturn: true };
 

@@ -133,7 +133,8 @@ internal sealed class ResultsPage(RunResults results)
     {
         var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
         var timeline = (view.Timeline ?? Timeline.Empty).Crop(window);
-        if (story?.Judgement is { Doubt: null, Problem: { EndsByItself: false } problem })
+        if (story?.Judgement is { Problem: { } problem, Doubt: var doubt }
+            && Recovery.IsOwed(problem, doubt))
         {
             timeline.MarkDamage(problem);
         }
