@@ -3,52 +3,68 @@ namespace MesosMock.Simulation.Transfer;
 /// <summary>Serializes the stories of actions for a remote console, property by property.</summary>
 internal static class StoryCopies
 {
-    public static ActionStory Of(ViewCodec codec, ActionStory? source) => new(
-        codec.Number(source?.Sequence),
-        codec.Number(source?.Time),
-        codec.Text(source?.Line),
-        codec.Text(source?.Effect))
+    public static ActionStory Of(ViewCodec codec, ActionStory? source)
     {
-        Steps = codec.List(source?.Steps, CopyStoryStep),
-        Outcome = codec.Number(source?.Outcome),
-        End = codec.Text(source?.End),
-        RecoveredAfter = codec.NumberOrNull(source?.RecoveredAfter),
-        Overlaps = codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
-        Suggestion = codec.PartOrNull(source?.Suggestion, CopySuggestion),
-        Unmended = codec.PartOrNull(source?.Unmended, CopyUnmended),
-        Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),
-        Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
-        Related = codec.List(source?.Related, (part, item) => part.Number<long>(item, "action")),
-        Findings = codec.List(source?.Findings, CopyFinding),
-        Title = codec.Text(source?.Title),
-        Repair = codec.PartOrNull(source?.Repair, CopyRepair),
-        Source = codec.Number(source?.Source),
-        FirstHit = codec.Number(source?.FirstHit),
-        Hits = codec.List(source?.Hits, CopyHit),
-        OpenTasks = codec.List(source?.OpenTasks, (part, item) => part.Text(item, "task")),
-        EndedAt = codec.NumberOrNull(source?.EndedAt),
-        Work = codec.PartOrNull(source?.Work, CopyWork),
-        Told = codec.List(source?.Told, CopyTold),
-        HasMoreHits = codec.Flag(source?.HasMoreHits),
-        Summary = codec.Text(source?.Summary),
-        LacksRunTime = codec.Flag(source?.LacksRunTime),
-        JobsBefore = codec.Number(source?.JobsBefore),
-        HasRepeatedJobs = codec.Flag(source?.HasRepeatedJobs),
-        IsHeal = codec.Flag(source?.IsHeal),
-        NeedsMessageChange = codec.Flag(source?.NeedsMessageChange),
-        TasksHit = codec.Number(source?.TasksHit),
-        TimeToRecover = codec.NumberOrNull(source?.TimeToRecover),
-        Awaits = codec.PartOrNull(source?.Awaits, CopyWait),
-        Missed = codec.PartOrNull(source?.Missed, CopyWait),
-        HasAllowedExit = codec.Flag(source?.HasAllowedExit),
-        Moment = codec.PartOrNull(source?.Moment, CopyMoment),
-        VerdictSoFar = codec.NumberOrNull(source?.VerdictSoFar),
-        IsRepair = codec.Flag(source?.IsRepair),
-        IsStep = codec.Flag(source?.IsStep),
-        IsAmidFailures = codec.Flag(source?.IsAmidFailures),
-        Stops = codec.List(source?.Stops, CopyStop),
-        CauseAtStop = codec.TextOrNull(source?.CauseAtStop),
-    };
+        var story = new ActionStory(
+            codec.Number(source?.Sequence),
+            codec.Number(source?.Time),
+            codec.Text(source?.Line),
+            codec.Text(source?.Effect))
+        {
+            Steps = codec.List(source?.Steps, CopyStoryStep),
+            Outcome = codec.Number(source?.Outcome),
+            End = codec.Text(source?.End),
+            RecoveredAfter = codec.NumberOrNull(source?.RecoveredAfter),
+            Overlaps =
+                codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
+            Suggestion = codec.PartOrNull(source?.Suggestion, CopySuggestion),
+            Unmended = codec.PartOrNull(source?.Unmended, CopyUnmended),
+            Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),
+            Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
+            Related =
+                codec.List(source?.Related, (part, item) => part.Number<long>(item, "action")),
+            Findings = codec.List(source?.Findings, CopyFinding),
+            Title = codec.Text(source?.Title),
+            Repair = codec.PartOrNull(source?.Repair, CopyRepair),
+            Source = codec.Number(source?.Source),
+            FirstHit = codec.Number(source?.FirstHit),
+            Hits = codec.List(source?.Hits, CopyHit),
+            OpenTasks = codec.List(source?.OpenTasks, (part, item) => part.Text(item, "task")),
+            EndedAt = codec.NumberOrNull(source?.EndedAt),
+            Work = codec.PartOrNull(source?.Work, CopyWork),
+            Told = codec.List(source?.Told, CopyTold),
+            HasMoreHits = codec.Flag(source?.HasMoreHits),
+            Summary = codec.Text(source?.Summary),
+            LacksRunTime = codec.Flag(source?.LacksRunTime),
+            JobsBefore = codec.Number(source?.JobsBefore),
+            HasRepeatedJobs = codec.Flag(source?.HasRepeatedJobs),
+            Kind = codec.Flag(source?.IsHeal) ? StoryKind.Heal : StoryKind.Disturbance,
+            NeedsMessageChange = codec.Flag(source?.NeedsMessageChange),
+            TasksHit = codec.Number(source?.TasksHit),
+            TimeToRecover = codec.NumberOrNull(source?.TimeToRecover),
+            Awaits = codec.PartOrNull(source?.Awaits, CopyWait),
+            Missed = codec.PartOrNull(source?.Missed, CopyWait),
+            HasAllowedExit = codec.Flag(source?.HasAllowedExit),
+            Moment = codec.PartOrNull(source?.Moment, CopyMoment),
+            VerdictSoFar = codec.NumberOrNull(source?.VerdictSoFar),
+        };
+
+        // The released format has the kind as three flags, of which an older mock sends fewer.
+        var isRepair = codec.Flag(source?.IsRepair);
+        var isStep = codec.Flag(source?.IsStep);
+        return story with
+        {
+            Kind = story.Kind switch
+            {
+                StoryKind.Disturbance when isStep => StoryKind.Step,
+                StoryKind.Disturbance when isRepair => StoryKind.Repair,
+                var kind => kind,
+            },
+            IsAmidFailures = codec.Flag(source?.IsAmidFailures),
+            Stops = codec.List(source?.Stops, CopyStop),
+            CauseAtStop = codec.TextOrNull(source?.CauseAtStop),
+        };
+    }
 
     public static DebuggerStop CopyDebuggerStop(ViewCodec codec, DebuggerStop? source) => new(
         codec.Number(source?.From),

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Transfer;
 
@@ -107,6 +108,20 @@ public sealed class SnapshotTests
 
         Assert.NotNull(Difference.Find(before, after));
         Assert.Null(Difference.Find(after, came.View));
+    }
+
+    [Fact]
+    public void Each_kind_of_story_reaches_a_remote_console()
+    {
+        var cluster = new HandRun().Cluster;
+        string[] lines = ["heal", "ratio reset", "agents kill agent(S1)", "agents heal agent(S1)"];
+        Assert.All(lines, line => Assert.True(cluster.Apply(new Command.Act(line)).IsSuccess));
+
+        var came = _journey.Send(new() { View = cluster.View });
+
+        Assert.Equal(
+            [StoryKind.Heal, StoryKind.Repair, StoryKind.Disturbance, StoryKind.Step],
+            came.View?.Stories.Select(story => story.Kind));
     }
 
     [Fact]

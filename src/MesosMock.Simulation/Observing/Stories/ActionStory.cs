@@ -122,22 +122,26 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public bool HasRepeatedJobs { get; init; }
 
-    /// <summary>Whether the action is a <c>heal</c> that has ended no other story. Programs ask for
-    /// its story by number, but people see no verdict on it.</summary>
-    public bool IsHeal { get; init; }
+    public StoryKind Kind { get; init; }
 
-    /// <summary>Whether the action only ends failures.</summary>
-    public bool IsRepair { get; init; }
+    /// <summary>The kind as a released flag of snapshots and of the control API.</summary>
+    public bool IsHeal => Kind == StoryKind.Heal;
 
-    /// <summary>Whether people see the action as a step of the stories that it has repaired.
-    /// </summary>
-    public bool IsStep { get; init; }
+    /// <summary>The kind as a released flag of snapshots: the action only ends failures.</summary>
+    public bool IsRepair => Kind != StoryKind.Disturbance;
+
+    /// <summary>The kind as a released flag of snapshots.</summary>
+    public bool IsStep => Kind == StoryKind.Step;
 
     /// <summary>Whether people see the story and its verdict. A repair earns no pass, but what
     /// returns with it may reveal a bug.</summary>
-    public bool IsListed => !IsHeal && !IsStep && (!IsRepair
-        || Verdict is Verdict.Fail or Verdict.Weak
-        || Unmended?.Length >= LastingProblem.LengthMin);
+    public bool IsListed => Kind switch
+    {
+        StoryKind.Disturbance => true,
+        StoryKind.Repair => Verdict is Verdict.Fail or Verdict.Weak
+            || Unmended?.Length >= LastingProblem.LengthMin,
+        _ => false,
+    };
 
     /// <summary>Whether the outcome may rest on the delivery, the edit or the drop of one held
     /// message, which no scenario can repeat.</summary>
@@ -249,6 +253,23 @@ internal sealed record StoryId(long Sequence, Instant Time);
 /// <param name="Change">Its kind among the active changes; null if it is none of them.</param>
 /// <param name="ReturningAgents">How many agents its end brings back.</param>
 internal sealed record StoryWait(ActiveChangeKind? Change, int ReturningAgents = 0);
+
+/// <summary>Whether a story's action ends failures, and how people then see it.</summary>
+internal enum StoryKind
+{
+    /// <summary>A failure, or any other change that is no repair.</summary>
+    Disturbance,
+
+    /// <summary>A repair that has ended no other story.</summary>
+    Repair,
+
+    /// <summary>A repair that people see as a step of the stories that it has ended.</summary>
+    Step,
+
+    /// <summary>A <c>heal</c> that has ended no other story. Programs ask for its story by number,
+    /// but people see no verdict on it.</summary>
+    Heal,
+}
 
 /// <summary>Where the failure of a story comes from. Snapshots store these values by number.
 /// </summary>

@@ -377,7 +377,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         if (End.Problem is not null && followed.Contains(this))
         {
-            var others = followed.Where(other => other != this && !other.Head.IsStep);
+            var others = followed.Where(one => one != this && one.Head.Kind != StoryKind.Step);
             _overlaps.UnionWith(others.Select(other => other.Head.Sequence));
         }
     }

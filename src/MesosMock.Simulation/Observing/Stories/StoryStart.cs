@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Stories;
 /// action takes effect, and suggests another action if this one will hit nothing.</summary>
 internal sealed class StoryStart(ParsedAction action, ActionResult result, Simulator simulator)
 {
-    /// <inheritdoc cref="ActionStory.IsStep"/>
+    /// <summary>Whether the action has ended other stories, and so is a step of them.</summary>
     public bool IsStep { get; init; }
 
     private ActionRole Role => action.Action.Info.Role;
@@ -41,10 +41,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         {
             Title = new StoryTitle(action, result, simulator) { Rules = rules }.Write(),
             Moment = moment,
-            IsStep = IsStep,
-            IsHeal = action.Action is HealAllAction,
-            IsRepair = Repairs.IsRepair(action, simulator)
-                || Repairs.IsMeantAsRepair(action, simulator),
+            Kind = FindKind(),
             NeedsMessageChange = Role == ActionRole.HeldMessage,
             Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
         };
@@ -80,6 +77,23 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             HasReachedTask = HasFailedTasks(rules),
         };
         return new(head, cause, simulator);
+    }
+
+    private StoryKind FindKind()
+    {
+        if (IsStep)
+        {
+            return StoryKind.Step;
+        }
+
+        if (action.Action is HealAllAction)
+        {
+            return StoryKind.Heal;
+        }
+
+        return Repairs.IsRepair(action, simulator) || Repairs.IsMeantAsRepair(action, simulator)
+            ? StoryKind.Repair
+            : StoryKind.Disturbance;
     }
 
     /// <summary>A removed agent has no tasks left by now, and a framework that is away gets no
