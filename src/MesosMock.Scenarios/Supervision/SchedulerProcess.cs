@@ -23,6 +23,7 @@ internal sealed class SchedulerProcess(
     private readonly long _origin = time.GetTimestamp();
     private readonly TaskCompletionSource _firstStart = CreateSignal();
     private volatile SchedulerView _view = new(commandLine) { State = SchedulerState.Killed };
+    private volatile bool _isExitSeen;
     private volatile bool _isDisposed;
     private TaskCompletionSource _wakeUp = CreateSignal();
     private TaskCompletionSource _nextRound = CreateSignal();
@@ -38,6 +39,10 @@ internal sealed class SchedulerProcess(
     private long _startLine;
 
     public SchedulerView View => _view;
+
+    /// <summary>Whether the process had exited at <see cref="SeeExit"/>, and has not been changed
+    /// since.</summary>
+    public bool IsExitSeen => _isExitSeen;
 
     /// <summary>Follows the command in the output line that reports a start.</summary>
     public string StartNote { get; init; } = "";
@@ -136,12 +141,9 @@ internal sealed class SchedulerProcess(
             }
 
             _view = _view with { State = StateAfter(change), ExitCode = null, LastLines = [] };
-            if (_view.Played is { } played)
-            {
-                // Reset the flag: the next exit will be that of a new framework process.
-                _view = _view with { Played = played with { HasSeenExit = false } };
-            }
 
+            // The next exit will be that of a new framework process.
+            _isExitSeen = false;
             _startAt = TimeSpan.Zero;
             _wakeUp.TrySetResult();
             return null;
@@ -193,14 +195,12 @@ internal sealed class SchedulerProcess(
         }
     }
 
-    /// <param name="played">The scenario for an export or a replay to use; null for none.</param>
-    public void Keep(PlayedScenario? played)
+    /// <summary>If the process has exited, notes that a scenario accounts for that.</summary>
+    public void SeeExit()
     {
         lock (_lock)
         {
-            var hasExited = _view.State == SchedulerState.Exited;
-            var kept = played is null ? null : played with { HasSeenExit = hasExited };
-            _view = _view with { Played = kept };
+            _isExitSeen = _view.State == SchedulerState.Exited;
         }
     }
 

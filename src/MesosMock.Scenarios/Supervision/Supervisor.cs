@@ -31,7 +31,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     // framework.
     private volatile SchedulerProcess? _own;
     private volatile FrameworkPlan _plan;
-    private volatile PlayedScenario? _playedByHand;
+    private volatile PlayedScenario? _played;
     private volatile SchedulerProcess[] _processes = [];
     private Func<FrameworkSettings> _settings = null!; // set by Attach
     private Action _tick = () => { };
@@ -72,10 +72,9 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
 
     public ProbeResult? NewestProbe => _probe?.Newest;
 
-    public PlayedScenario? PlayedByHand => _playedByHand;
-
-    /// <inheritdoc cref="SchedulerView.Played"/>
-    public PlayedScenario? Played => Process?.View.Played ?? _playedByHand;
+    public PlayedScenario? Played => _played is { } played && Process is { IsExitSeen: true }
+        ? played with { HasSeenExit = true }
+        : _played;
 
     /// <summary>The process that actions target; null for none. Among the processes that a test has
     /// started, this is the oldest that has not ended.</summary>
@@ -168,12 +167,11 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         process.Begin(OnChange, _findMoment);
     }
 
-    /// <inheritdoc cref="SchedulerProcess.Keep"/>
+    /// <param name="played">The scenario for an export or a replay to use; null for none.</param>
     public void Keep(PlayedScenario? played)
     {
-        var process = Process;
-        process?.Keep(played);
-        _playedByHand = process is null ? played : null;
+        Process?.SeeExit();
+        _played = played is null ? null : played with { HasSeenExit = false };
     }
 
     public SchedulerView? BeginTurn(SchedulerWatch watch)

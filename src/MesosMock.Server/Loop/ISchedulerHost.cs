@@ -9,8 +9,8 @@ internal interface ISchedulerHost
     /// <summary>The newest result of probing the framework; null if there is none.</summary>
     ProbeResult? NewestProbe { get; }
 
-    /// <inheritdoc cref="SchedulerWatch.PlayedByHand"/>
-    PlayedScenario? PlayedByHand { get; }
+    /// <inheritdoc cref="SchedulerWatch.Played"/>
+    PlayedScenario? Played { get; }
 
     /// <summary>Restarts a supervised process that has exited.</summary>
     /// <returns>The process as the observers are to see it; null for none.</returns>

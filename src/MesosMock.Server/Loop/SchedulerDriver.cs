@@ -36,7 +36,7 @@ internal sealed class SchedulerDriver(
 
         Watch.Update(view);
         Watch.Flags = _flags;
-        Watch.PlayedByHand = host.PlayedByHand;
+        Watch.Played = host.Played;
         Watch.ListProcesses = ListProcesses;
         simulator.Observers.Probe = host.NewestProbe;
         simulator.Observers.RealTime.Starved += host.TakeStarvedTime();

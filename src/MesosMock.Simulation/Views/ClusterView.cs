@@ -64,9 +64,9 @@ public sealed partial class ClusterView
         Stories = simulator.Observers.Stories.Views;
         DebuggerStops = simulator.Observers.DebuggerStops.All;
         StartedAt = simulator.Started;
-        Scheduler = simulator.Observers.Scheduler.View;
+        Scheduler = simulator.Observers.Scheduler.TakeSnapshot();
         FrameworkFlags = simulator.Observers.Scheduler.Flags;
-        PlayedByHand = simulator.Observers.Scheduler.PlayedByHand;
+        Played = simulator.Observers.Scheduler.Played;
         Origin = simulator.Observers.Scheduler.Origin;
         ServiceRatios = [.. overrides.ServiceRatios];
         UnknownFrameworks = [.. simulator.FrameworkTable.Unrecovered.Select(one => one.Info.Name)];
@@ -117,11 +117,8 @@ public sealed partial class ClusterView
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }
 
-    /// <inheritdoc cref="SchedulerView.Played"/>
-    internal PlayedScenario? Played => Scheduler?.Played ?? PlayedByHand;
-
-    /// <inheritdoc cref="SchedulerWatch.PlayedByHand"/>
-    internal PlayedScenario? PlayedByHand { get; }
+    /// <inheritdoc cref="SchedulerWatch.Played"/>
+    internal PlayedScenario? Played { get; }
 
     /// <summary>What came before this cluster; null from an older mock.</summary>
     internal ClusterOrigin? Origin { get; }

@@ -17,8 +17,8 @@ internal sealed record SchedulerView(string Command)
     /// <summary>The last output of the process; empty unless it has exited by itself.</summary>
     public IReadOnlyList<string> LastLines { get; init; } = [];
 
-    /// <summary>The scenario of the last story replay or failed <c>grade</c> check on this cluster;
-    /// null for none.</summary>
+    /// <summary>Where the released format of snapshots has <see cref="ClusterView.Played"/> if
+    /// there is a process. Only a snapshot sets it.</summary>
     public PlayedScenario? Played { get; init; }
 
     /// <summary>The debugger prompt at which the process waits for input; null for none.</summary>

@@ -51,11 +51,15 @@ public sealed partial class ClusterView
         Health = codec.List(source?.Health, HealthCopies.Of);
         MadeUnhealthy = codec.List(source?.MadeUnhealthy, (part, id) => part.Text(id, "id"));
         Origin = codec.PartOrNull(source?.Origin, SchedulerCopies.CopyOrigin);
-        PlayedByHand = codec.PartOrNull(source?.PlayedByHand, SchedulerCopies.CopyPlayed);
+        Played = codec.PartOrNull(source?.PlayedByHand, SchedulerCopies.CopyPlayed)
+            ?? Scheduler?.Played;
         MadeUnready = codec.List(source?.MadeUnready, (part, id) => part.Text(id, "id"));
         Maintenance = codec.List(source?.Maintenance, CopyMaintenance);
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
     }
+
+    /// <summary>Where the released format has the played scenario without a process.</summary>
+    private PlayedScenario? PlayedByHand => Scheduler is null ? Played : null;
 
     private static PlannedMaintenance CopyMaintenance(
         ViewCodec codec, PlannedMaintenance? source) => new(

@@ -208,7 +208,9 @@ public sealed class SchedulerConsoleTests
     [Fact]
     public void The_console_replays_a_new_unresolved_failure_instead_of_the_previous_one()
     {
-        Show(Running with { Played = new("old", "") { LastEntry = 1 } });
+        _console.Run.Cluster.Simulator.Observers.Scheduler.Played =
+            new("old", "") { LastEntry = 1 };
+        Show(Running);
         Assert.Equal("old", StoryChoice.FindToReplay(_console.Run.Cluster.View)?.Title);
 
         var open = _console.Run.Act(Fail, 1);

@@ -266,7 +266,8 @@ public sealed class DebuggerTests
         var run = Start(new(Bug.IgnoresFailed));
         var story = run.Act(Fail, 20);
         var played = new PlayedScenario("a story", "step = [{ expect = 'steady' }]\n");
-        run.Cluster.Simulator.Observers.Scheduler.Update(new("flawed") { Played = played });
+        run.Cluster.Simulator.Observers.Scheduler.Update(new("flawed"));
+        run.Cluster.Simulator.Observers.Scheduler.Played = played;
 
         var export = run.Export(story.Sequence);
 

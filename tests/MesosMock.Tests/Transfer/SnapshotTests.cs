@@ -124,6 +124,23 @@ public sealed class SnapshotTests
             came.View?.Stories.Select(story => story.Kind));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_played_scenario_reaches_a_remote_console_in_its_released_place(bool hasProcess)
+    {
+        var cluster = Crowd(tasks: 4).Cluster;
+        var watch = cluster.Simulator.Observers.Scheduler;
+        watch.Update(hasProcess ? new("demo") : null);
+        watch.Played = new("a story", "");
+
+        var came = _journey.Send(new() { View = new ClusterView(cluster.Simulator) }).View;
+
+        Assert.Equal("a story", came?.Played?.Title);
+        Assert.Equal(hasProcess, came?.Scheduler?.Played is not null);
+        Assert.Same(watch.TakeSnapshot(), watch.TakeSnapshot());
+    }
+
     [Fact]
     public void Lint_findings_reach_a_remote_console_intact_and_again_when_they_change()
     {

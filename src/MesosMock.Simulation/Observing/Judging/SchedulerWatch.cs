@@ -11,6 +11,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 
     private TimeSpan? _startingSentAt;
     private bool _hasTaskEnded;
+    private SchedulerView? _snapshot;
 
     /// <summary>The state of the framework's process; null unless the mock runs the
     /// framework.</summary>
@@ -26,9 +27,9 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
 
-    /// <summary>Like <see cref="SchedulerView.Played"/>, for a framework that the user starts.
-    /// </summary>
-    public PlayedScenario? PlayedByHand { get; set; }
+    /// <summary>The scenario of the last story replay or failed <c>grade</c> check on this cluster;
+    /// null for none.</summary>
+    public PlayedScenario? Played { get; set; }
 
     public ClusterOrigin Origin { get; set; } = ClusterOrigin.None;
 
@@ -54,6 +55,15 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         }
 
         Name ??= simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.Info.Name;
+    }
+
+    /// <summary>The process as a snapshot has it. It stays the same object while it is unchanged,
+    /// so that a remote console gets it only once.</summary>
+    public SchedulerView? TakeSnapshot()
+    {
+        var snapshot = View is null ? null : View with { Played = Played };
+        _snapshot = snapshot == _snapshot ? _snapshot : snapshot;
+        return _snapshot;
     }
 
     public void OnUpdateSent(string stream, TaskStatusInfo status)

@@ -76,14 +76,14 @@ internal sealed record StoryChoice(long Sequence, string Title)
     /// <summary>Whether the framework's process has died while nothing was being judged.</summary>
     public static bool HasCrashedOutsideStories(ClusterView view)
     {
-        if (view.Scheduler is not { State: SchedulerState.Exited, ExitCode: not 0 } scheduler)
+        if (view.Scheduler is not { State: SchedulerState.Exited, ExitCode: not 0 })
         {
             return false;
         }
 
         var lastJudged = view.StoriesByLastAction.LastOrDefault(HasJudgedFramework);
         var isInStory = lastJudged?.Judgement?.Problem?.Kind == ProblemKind.ProcessEnded;
-        var isInScenario = scheduler.Played is { HasSeenExit: true };
+        var isInScenario = view.Played is { HasSeenExit: true };
         return !isInStory && !isInScenario;
     }
 
