@@ -15,11 +15,16 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
 
     /// <param name="decision">The story's verdict at this moment.</param>
     /// <param name="facts">The facts behind it.</param>
-    /// <param name="end">The story's count and weakness.</param>
+    /// <param name="end">The story's count.</param>
+    /// <param name="weakness">The framework's weakness in words; null for none.</param>
     /// <param name="others">The failures of all stories; null unless some go on.</param>
     /// <returns>Null if the verdict of the moment is worth showing.</returns>
     public static SoFarLine? Find(
-        StoryDecision decision, StoryFacts facts, StoryEnd end, OngoingFailures? others)
+        StoryDecision decision,
+        StoryFacts facts,
+        StoryEnd end,
+        string? weakness,
+        OngoingFailures? others)
     {
         var verdict = decision.Judgement.Verdict;
         if (facts.FrameworkEnd is not null || decision.HasMistake || verdict == Verdict.Fail
@@ -31,7 +36,7 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
         var isBlamed = decision.Outcome == StoryOutcome.Disturbed
             && others is null or { Problem: not null, Doubt: null };
         var isUndecided = facts.Lasting is not null || facts.IsFollowed;
-        if (isUndecided && end.HasCountedFailures && end.DescribeWeakness() is { } weakness)
+        if (isUndecided && end.HasCountedFailures && weakness is not null)
         {
             // A problem that runs towards a failure matters more than the weakness.
             var worse = isBlamed && facts.Problem is { AtWorst: null } problem ? problem : null;

@@ -403,11 +403,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         };
         var decision = StoryVerdict.Decide(facts, mistakes, isCallOwed: owed is not null);
 
+        var text = new StoryEndText(End, head.Time, cause, simulator);
         var ofRecovery =
-            Stops.Cause is { } kept ? new(kept) : End.Describe(decision.Recovery, facts);
-        var line = AddMistake(ofRecovery, decision.Recovery) ?? AddOwed(ofRecovery, decision, owed);
-        var soFar = SoFarLine.Find(decision, facts, End, ongoing);
-        line = End.Show(line, Stops.Cause is null ? soFar : null, facts);
+            Stops.Cause is { } kept ? new(kept) : text.Describe(decision.Recovery, facts);
+        var line = AddMistake(ofRecovery, decision.Recovery)
+            ?? StoryEndText.AddOwed(ofRecovery, decision, owed);
+        var soFar = SoFarLine.Find(decision, facts, End, text.DescribeWeakness(), ongoing);
+        line = text.Show(line, Stops.Cause is null ? soFar : null, facts);
         var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
         var isBad = soFar is null or { IsBlamed: true }
             && decision.Recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
@@ -538,24 +540,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private static Judgement Shorten(Judgement judgement) => judgement.Problem is { } problem
         ? judgement with { Problem = problem.WithFirstTasks(NamesMax) }
         : judgement;
-
-    /// <summary>Names the call that the linter still waits for.</summary>
-    private static LastLine AddOwed(LastLine line, StoryDecision decision, string? owed)
-    {
-        if (owed is null)
-        {
-            return line;
-        }
-
-        if (decision.AwaitsCall)
-        {
-            var isUnharmed = decision.Recovery.State == StoryState.Unharmed;
-            return new(isUnharmed ? owed : $"{owed}; {line.Text}") { Summary = owed };
-        }
-
-        var isStreamSilent = decision.Judgement.Problem?.Kind == ProblemKind.StreamSilent;
-        return isStreamSilent ? new(owed) : line with { Text = $"{line.Text}; {owed}" };
-    }
 
     /// <summary>Puts a lint finding or another mistake of the framework into the story's last line,
     /// even after a recovery or with an uncertain verdict.</summary>

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Tracks the judge's verdicts after an action, and writes the last line of that action's
-/// story.</summary>
+/// <summary>Tracks the judge's verdicts after an action, and so the framework's recovery.
+/// <see cref="StoryEndText"/> puts that into words.</summary>
 /// <param name="start">When the action ran.</param>
 /// <param name="cause">The effects that the action has started.</param>
 /// <param name="simulator">The cluster.</param>
@@ -13,8 +13,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     // The worst of the judge's passes; it has no verdict before the first.
     private Judgement _passed = Verdicts.Open;
-    private Comeback? _firstRecovery;
-    private Comeback? _recovery;
     private bool _isRecoveryFirm;
 
     // Whether another action has come since the recovery. A new problem then does not undo it.
@@ -38,9 +36,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private FrameworkEnd? _frameworkEnd;
     private PlannedStep? _missed;
 
-    // A poll that excuses the framework reports no weakness, although that is still there.
-    private Problem? _lastWeakness;
-
     public Judgement Judgement { get; private set; } = Verdicts.Open;
 
     /// <summary>The time of the last poll that found a problem.</summary>
@@ -48,6 +43,20 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     /// <inheritdoc cref="Judgement.Weakness"/>
     public Problem? Weakness => Retries.Revise(_passed.Weakness ?? Judgement.Weakness);
+
+    /// <summary>The weakness at the last poll without a doubt. A poll that excuses the framework
+    /// reports no weakness, although that is still there.</summary>
+    public Problem? LastWeakness { get; private set; }
+
+    public bool HasWeakPass => _passed.Verdict == Verdict.Weak;
+
+    /// <summary>The recovery from the newest problem; null without one, and while a problem lasts.
+    /// </summary>
+    public StoryComeback? LastRecovery { get; private set; }
+
+    /// <summary>The first recovery that counts although a new problem has followed; null for none.
+    /// </summary>
+    public StoryComeback? FirstRecovery { get; private set; }
 
     public LateRetries Retries { get; } = new();
 
@@ -77,15 +86,15 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     /// <summary>When the frameworks recovered, if they then stayed steady for the calm time.
     /// </summary>
-    public Instant? FirmRecovery => _isRecoveryFirm ? _recovery?.At : null;
+    public Instant? FirmRecovery => _isRecoveryFirm ? LastRecovery?.At : null;
 
     public TimeSpan? RecoveredAfter =>
-        Retries.FindEnd(Weakness, _firstRecovery?.At ?? FirmRecovery) - start;
+        Retries.FindEnd(Weakness, FirstRecovery?.At ?? FirmRecovery) - start;
 
     /// <inheritdoc cref="ActionStory.TimeToRecover"/>
     public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
         ? Failures.Longest
-        : (Failures.BackAt ?? Retries.FindEnd(Weakness, (_firstRecovery ?? _recovery)?.At))
+        : (Failures.BackAt ?? Retries.FindEnd(Weakness, (FirstRecovery ?? LastRecovery)?.At))
             - (FailedAt ?? start);
 
     /// <summary>Whether the work that is missing is not that of this story's one failure.</summary>
@@ -128,7 +137,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var problem = mayFail && !_hasNextEffect ? FindUnmended(start) : null;
         _leftToNextAction ??= problem?.Length >= Prompt * simulator.Clock.Speed ? problem : null;
         _hasNextEffect = true;
-        _isRecoveryOvertaken = _recovery is not null;
+        _isRecoveryOvertaken = LastRecovery is not null;
         _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: false) : null;
     }
 
@@ -141,8 +150,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (Judgement.Verdict != Verdict.Fail)
         {
             FailedAt = simulator.Now;
-            _firstRecovery = null;
-            _recovery = null;
+            FirstRecovery = null;
+            LastRecovery = null;
         }
     }
 
@@ -183,7 +192,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         var hadProblem = Problem is not null;
         Judgement = judgement;
-        _lastWeakness = judgement.Doubt is null ? judgement.Weakness : _lastWeakness;
+        LastWeakness = judgement.Doubt is null ? judgement.Weakness : LastWeakness;
         Failures.OnPoll(isSteady: Problem is null && Weakness is null);
         if (judgement.HasRecovered)
         {
@@ -200,7 +209,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         if (hadProblem && _isHarmed)
         {
             var at = changedAt > ProblemSeenAt ? changedAt : ProblemSeenAt;
-            _recovery = new Comeback(at, _harmedAt, _actionDuringProblem);
+            LastRecovery = new StoryComeback(at, _harmedAt, _actionDuringProblem);
         }
 
         _isHarmed = false;
@@ -245,165 +254,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             HasCountedFailures = HasCountedFailures,
             CopesWithRatio = copesWithRatio && cause.Rules is [],
             BlamedFor = _blamedFor,
-            HasEndedProblem = _recovery is not null,
+            HasEndedProblem = LastRecovery is not null,
             IsRecoveryFirm = _isRecoveryFirm,
             LeftToNextAction = _leftToNextAction,
         };
-
-    /// <summary>Puts a verdict of <see cref="StoryVerdict"/> into words.</summary>
-    public LastLine Describe(StoryRecovery recovery, StoryFacts facts)
-    {
-        var judgement = recovery.Judgement;
-        return (recovery.State, facts.Problem, judgement.Doubt) switch
-        {
-            (StoryState.Missed, _, { } doubt) when facts.Missed is not null => Describe(doubt),
-            (StoryState.Missed, _, _) when cause.FindDelay() is { } delay =>
-                new(delay) { Awaits = cause.FindOpenEnd() },
-
-            // The countdown to the next leader, or to the detection, says all of it.
-            (StoryState.Excused, _, { } doubt)
-                when facts is { IsWatched: true, Planned: { } step } && step.Ends(doubt) =>
-                AddWait(Describe(doubt), step) with { Summary = step.Describe(simulator.Now) },
-            (StoryState.Missed or StoryState.Excused, _, { } doubt) =>
-                AddWait(Describe(doubt), facts.IsWatched ? facts.Planned : null),
-            (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
-            (StoryState.CopesWithRatio, _, _) => DescribeRatio(judgement, facts),
-            (StoryState.ExcusedAmidFailures, _, { } doubt) =>
-                DescribeFailures(doubt) with { Awaits = cause.FindOpenEnd() },
-            (StoryState.HarmedAmidFailures, { } problem, _) => DescribeFailures(problem),
-            _ => AddRestOfFailure(DescribeSteady(recovery.State, facts), recovery, facts),
-        };
-    }
-
-    /// <summary>Shows a line that counts in place of one that tells of the moment.</summary>
-    public LastLine Show(LastLine line, SoFarLine? soFar, StoryFacts facts)
-    {
-        if (soFar?.Summary is not { } summary)
-        {
-            return line;
-        }
-
-        // The usual text of an action's story would tell of the other failures.
-        return facts.Lasting is null && !HasCountedFailures
-            ? AddWait(new(summary), facts.Planned)
-            : new(line.Text) { Summary = summary, Awaits = cause.FindOpenEnd() };
-    }
-
-    /// <returns>Null if the framework has not been weak.</returns>
-    public string? DescribeWeakness()
-    {
-        if ((Weakness ?? _lastWeakness) is { } weakness)
-        {
-            return JudgementText.OfWeakness(weakness);
-        }
-
-        return _passed.Verdict == Verdict.Weak ? JudgementText.Slow : null;
-    }
-
-    private LastLine AddRestOfFailure(LastLine line, StoryRecovery recovery, StoryFacts facts)
-    {
-        var isOpen = recovery.State is StoryState.RecoveredSoFar or StoryState.UnharmedSoFar;
-        if (isOpen || recovery.AwaitsFailure)
-        {
-            var reason = facts.Lasting is { } lasting
-                ? $"{lasting.Subject} goes on"
-                : facts.Planned?.Text;
-            var soFar = recovery.AwaitsFailure ? $"{line.Text}; {reason}" : line.Text;
-            return AddOpenWait(new(soFar) { Summary = SummarizeSoFar() }, facts);
-        }
-
-        if (!recovery.Judgement.HasRecovered)
-        {
-            return line;
-        }
-
-        line = line.With(JobReasons);
-        var remark = facts is { Planned: { } planned, Missed: null } ? $"; {planned.Text}" : "";
-        var text = line.Text + remark + JudgementText.NotVerified(recovery.Untested);
-        line = AddWeakness(line with { Text = text }, recovery.Judgement);
-        if (facts.Missed is not { } missed)
-        {
-            return line;
-        }
-
-        return line with
-        {
-            Summary = line.Summary + JudgementText.NotVerified([missed.Name]),
-            Missed = new(missed.Change, missed.ReturningAgents),
-        };
-    }
-
-    private string SummarizeSoFar()
-    {
-        if (Weakness is { } weakness)
-        {
-            return weakness.Text;
-        }
-
-        var took = _recovery is null ? null : TimeToRecover;
-        return took is { } time ? $"recovered in {SpanText.Tenths(time)}" : "no harm so far";
-    }
-
-    /// <summary>Says what the verdict on a steady framework waits for, and for how long.</summary>
-    private LastLine AddOpenWait(LastLine line, StoryFacts facts)
-    {
-        if (facts.Lasting is { } lasting)
-        {
-            // The top line of the screen says that a ratio is on.
-            return lasting.IsOfRatio
-                ? line with { Awaits = cause.FindOpenEnd() }
-                : line.Await($"{lasting.Subject} goes on", cause.FindOpenEnd());
-        }
-
-        if (facts.PlannedDelay <= RecoveryQuestion.HorizonMax)
-        {
-            return AddWait(line, facts.Planned);
-        }
-
-        if (facts.CalmLeft > TimeSpan.Zero)
-        {
-            return line.Await(JudgementText.VerdictIn(facts.CalmLeft));
-        }
-
-        return facts.Newest.Problem is { Detail: not "" } pending
-            ? line.Await(pending.Detail)
-            : line;
-    }
-
-    private LastLine AddWait(LastLine line, PlannedStep? planned)
-    {
-        if (planned is not { At: not null })
-        {
-            return line;
-        }
-
-        var wait = new StoryWait(planned.Change, planned.ReturningAgents);
-        return line.Await(planned.Describe(simulator.Now), wait);
-    }
-
-    private LastLine AddWeakness(LastLine line, Judgement pass)
-    {
-        if (pass.Verdict != Verdict.Weak)
-        {
-            return line;
-        }
-
-        if (pass.Weakness is { } weakness)
-        {
-            var text = JudgementText.OfWeakness(weakness);
-            var showsCount = cause.MayRepeat && Failures.Count > 1;
-            return new(showsCount ? $"{text}; {Failures.Text}" : text) { Summary = text };
-        }
-
-        var limit = SpanText.Tenths(Limits.TimeForPass(simulator.Options.Design));
-        return new($"{line.Text}; a recovery that takes over {limit} is weak")
-        {
-            Summary = JudgementText.Slow,
-        };
-    }
-
-    private static LastLine Describe(Doubt doubt) =>
-        new($"unclear: {doubt.Text}") { Summary = JudgementText.ReasonOf(doubt) };
 
     private void OnProblem(Problem problem, Instant changedAt)
     {
@@ -442,11 +296,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         if (_isRecoveryFirm || _isRecoveryOvertaken)
         {
-            _firstRecovery ??= _recovery;
+            FirstRecovery ??= LastRecovery;
         }
 
         _isHarmed = true;
-        _recovery = null;
+        LastRecovery = null;
         _isRecoveryFirm = false;
         _isRecoveryOvertaken = false;
     }
@@ -463,115 +317,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
         return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
     }
-
-    private LastLine DescribeRatio(Judgement pass, StoryFacts facts)
-    {
-        var failures = Failures.Count > 0 ? Failures.Text : $"no harm{Running}";
-        var goesOn = $"; {facts.Lasting?.Subject} goes on";
-        var missing = Problem is { Damage: Damage.Lost } lost
-            ? $"; {JudgementText.Still(lost)}"
-            : "";
-        var text = failures + missing + goesOn + JudgementText.NotVerified(pass.Unverified);
-        var summary = Failures.Count > 0 ? Failures.Summary : "no harm";
-        return AddWeakness(new LastLine(text) { Summary = summary }.With(JobReasons), pass);
-    }
-
-    private LastLine DescribeFailures(Problem problem)
-    {
-        var still = JudgementText.Still(problem);
-        return new($"{Failures.Text}; {still}") { Summary = still };
-    }
-
-    private LastLine DescribeFailures(Doubt doubt)
-    {
-        // A ratio excuses a framework for minutes, so the line says what is missing meanwhile.
-        var missing = Problem is { Damage: Damage.Lost } lost && cause.Rules is []
-            ? $"{JudgementText.Still(lost)}; "
-            : "";
-        return new($"{Failures.Text}; {missing}{doubt.Text}")
-        {
-            Summary = $"{Failures.Summary}; {JudgementText.ReasonOf(doubt)}",
-        };
-    }
-
-    private LastLine Describe(Problem problem)
-    {
-        var end = Judgement.Verdict == Verdict.Fail ? ProblemSeenAt : simulator.Now;
-        var time = $" after {SpanText.Rough(end - (FailedAt ?? start))}";
-        return new(JudgementText.Still(problem, time)) { Summary = JudgementText.Still(problem) };
-    }
-
-    private LastLine DescribeSteady(StoryState state, StoryFacts facts)
-    {
-        if (Weakness is { } weakness && state != StoryState.Helped)
-        {
-            return new(weakness.Text);
-        }
-
-        if (_recovery is not { } recovery)
-        {
-            var soFar = state == StoryState.UnharmedSoFar ? " so far" : "";
-            var outcome = JobReasons is [] ? "no harm" : "as expected";
-            return new($"{outcome}{soFar}{Running}");
-        }
-
-        if (state == StoryState.RecoveredSoFar)
-        {
-            return new($"back {DescribeNewest(recovery)}{Running}; not steady yet");
-        }
-
-        var showsCount = cause.MayRepeat && Failures.Count > 1;
-        var end = $"recovered {DescribeNewest(recovery)}{Running}";
-        if (WasAmidFailures)
-        {
-            var time = showsCount || Failures.Count == 0 ? null : TimeToRecover;
-            var after = time is { } took ? $" after {SpanText.Tenths(took)}" : "";
-            end = $"recovered{after}{Running}";
-        }
-        else if (!showsCount && _firstRecovery is { } first)
-        {
-            end = $"recovered {After(first)}, and again {Within(recovery)}{Running}";
-        }
-
-        if (state == StoryState.Helped)
-        {
-            var text = $"when the next action came, {facts.LeftToNextAction?.Text}; {end}";
-            return Describe(Doubt.NextAction) with { Text = text };
-        }
-
-        return new(showsCount ? $"{end}; {Failures.Text}" : end)
-        {
-            Summary = $"recovered{Running}",
-        };
-    }
-
-    private string DescribeNewest(Comeback recovery) =>
-        _firstRecovery is null ? After(recovery) : Within(recovery);
-
-    /// <summary>The time from the failure to a recovery. The time until a repair is the user's.
-    /// Another action may or may not have delayed the recovery, so both times are given.</summary>
-    private string After(Comeback recovery)
-    {
-        var sinceFailure = $"after {SpanText.Tenths(recovery.At - (FailedAt ?? start))}";
-        if (recovery.Action is not { } action)
-        {
-            return sinceFailure;
-        }
-
-        var sinceAction = SpanText.Tenths(recovery.At - action.At);
-        return action.IsRepair
-            ? $"{sinceAction} after the undo"
-            : $"{sinceFailure} ({sinceAction} after the next action)";
-    }
-
-    /// <summary>The time that a later problem has lasted, whenever it began.</summary>
-    private static string Within(Comeback recovery) =>
-        $"within {SpanText.Tenths(recovery.At - (recovery.Action?.At ?? recovery.HarmedAt))}";
-
-    /// <summary>A recovery from one problem.</summary>
-    /// <param name="At">When the problem ended.</param>
-    /// <param name="HarmedAt">When it began.</param>
-    /// <param name="Action">The user's last action while it lasted; null for none.</param>
-    private sealed record Comeback(
-        Instant At, Instant HarmedAt, (Instant At, bool IsRepair)? Action);
 }
+
+/// <summary>A recovery from one problem.</summary>
+/// <param name="At">When the problem ended.</param>
+/// <param name="HarmedAt">When it began.</param>
+/// <param name="Action">The user's last action while it lasted; null for none.</param>
+internal sealed record StoryComeback(
+    Instant At, Instant HarmedAt, (Instant At, bool IsRepair)? Action);

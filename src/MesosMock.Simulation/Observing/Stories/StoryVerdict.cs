@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Decides the verdict of a story, as a pure function. <see cref="StoryEnd"/> gathers the
-/// facts, and chooses the words afterwards.</summary>
+/// facts, and <see cref="StoryEndText"/> chooses the words afterwards.</summary>
 internal static class StoryVerdict
 {
     /// <summary>A problem up to this age is only the framework's usual delay in reacting.</summary>
