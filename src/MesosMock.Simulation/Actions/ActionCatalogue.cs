@@ -140,10 +140,6 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// </summary>
     internal Func<string, ParsedAction, string>? StoryTitle { get; init; }
 
-    /// <summary>A word of the effect, and what <see cref="ActionResult.ShownEffect"/> has in its
-    /// place.</summary>
-    internal (string Recorded, string Shown)? ShownWord { get; init; }
-
     /// <summary>Says which parameter of a line has no effect beside the others, before the action
     /// runs; null for none.</summary>
     internal Func<ActionContext, string?> DescribeIgnored { get; init; } = _ => null;
@@ -287,6 +283,11 @@ internal abstract class TargetedAction<T>(
     /// </summary>
     public Func<IReadOnlyList<T>, ActionContext, string>? ActOnAll { get; init; }
 
+    /// <summary>Whether the action undoes its targets' failures. The screen has other words for
+    /// that than the effect, so <see cref="ActOnAll"/> returns only the remarks after them.
+    /// </summary>
+    public bool Heals { get; init; }
+
     /// <summary>The action that undoes this action for the same targets; null for none.</summary>
     public Func<ActionContext, string?> UndoneBy { get; init; } = _ => null;
 
@@ -326,8 +327,9 @@ internal abstract class TargetedAction<T>(
             effect += $"; {skipped} left out";
         }
 
-        return ActionOutcome.Done($"{subject} {effect}") with
+        return ActionOutcome.Done(Heals ? $"{subject} healed{effect}" : $"{subject} {effect}") with
         {
+            ShownEffect = Heals ? $"{subject}: failures undone{effect}" : null,
             Facts = facts,
             Touched = [.. targets.Select(target => new TouchedTarget(Kind, idOf(target)))],
             UndoAction = UndoneBy(context) is { } undo

@@ -117,12 +117,6 @@ internal sealed class ActionRunner(Simulator simulator)
         }
 
         _successes[name] = count + 1;
-        if (parsed.Action.Info.ShownWord is var (recorded, shown))
-        {
-            var effect = outcome.Effect.Replace(recorded, shown, StringComparison.Ordinal);
-            outcome = outcome with { ShownEffect = effect };
-        }
-
         var needsUndoKind = outcome.UndoAction is not null && outcome.Undo == UndoKind.None;
         return needsUndoKind ? outcome with { Undo = parsed.Action.Info.Undo } : outcome;
     }

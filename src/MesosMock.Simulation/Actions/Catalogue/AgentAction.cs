@@ -298,9 +298,9 @@ internal sealed class AgentAction(ActionInfo info)
         Key = 'h',
         Keywords = "heal, repair, bring back",
         StoryTitle = (targets, _) => $"undo the failures of {targets}",
-        ShownWord = (" healed", ": failures undone"),
     })
     {
+        Heals = true,
         Refuse = RefuseHeal,
         ActOnAll = (agents, context) =>
         {
@@ -315,7 +315,7 @@ internal sealed class AgentAction(ActionInfo info)
                 context.Simulator.Agents.Return(agent);
             }
 
-            return $"healed{remark}";
+            return remark;
         },
     };
 

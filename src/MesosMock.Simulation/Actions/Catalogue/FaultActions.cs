@@ -88,7 +88,6 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         Role = role,
         Parameters = [Required(Number, ParameterType.Integer, "the rule's number")],
         Undo = UndoKind.Healing,
-        ShownWord = name == Heal ? (" healed", " undone") : null,
         DescribeIgnored = context => role == ActionRole.Failure && IsSwitchedOff(context)
             ? "the rule has no effect with probability=0"
             : null,
@@ -114,6 +113,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         var effect = Act(rule);
         return ActionOutcome.Done($"fault {rule.Number} {effect}") with
         {
+            ShownEffect = Info.Name == Heal ? $"fault {rule.Number} undone" : null,
             UndoAction = UndoneBy is { } undo ? $"{undo} {rule.Number}" : null,
         };
     }

@@ -148,9 +148,9 @@ internal sealed class FrameworkAction(ActionInfo info)
             Danger = Danger.None,
             Key = 'h',
             StoryTitle = (targets, _) => $"undo the failures of {targets}",
-            ShownWord = (" healed", ": failures undone"),
         })
         {
+            Heals = true,
             Refuse = (framework, context) =>
                 framework.IsStarved || FaultsOf(context).Affects(FaultSubject.Of(framework))
                     ? null
@@ -163,7 +163,7 @@ internal sealed class FrameworkAction(ActionInfo info)
                     ResumeOffers(framework, context.Simulator);
                 }
 
-                return $"healed{remark}";
+                return remark;
             },
         },
     ];

@@ -56,7 +56,6 @@ internal static class MessageActions
         {
             Role = ActionRole.HeldMessage,
             StoryTitle = (_, _) => "lose message",
-            ShownWord = (" dropped", " lost"),
             Parameters =
             [
                 NumberParameter,
@@ -118,6 +117,7 @@ internal static class MessageActions
     private static ActionOutcome Drop(ActionContext context)
     {
         var held = Find(context)!; // not refused
+        var ignored = DescribeNoRetries(context) is { } note ? $"; {note}" : "";
         context.Simulator.Messages.Remove(held);
         var uuid = (held.View.Message as TrafficMessage.ToScheduler)?.ResentUuid;
         var isForGood = context.Arguments.Flag(ForGood);
@@ -127,7 +127,11 @@ internal static class MessageActions
         }
 
         var isRetried = uuid is not null && !isForGood;
-        return Done(held, isRetried ? "dropped; its agent sends it again" : "dropped");
+        var retry = isRetried ? "; its agent sends it again" : "";
+        return Done(held, $"dropped{retry}") with
+        {
+            ShownEffect = $"{held.View.Text} {held.View.Way} lost{retry}{ignored}",
+        };
     }
 
     private static string? DescribeNoRetries(ActionContext context) =>

@@ -1,0 +1,43 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>An action has sentences for the screen beside its effect, which records freeze.
+/// </summary>
+public sealed class ShownAnswerTests
+{
+    private readonly PlayedConsole _console = new(160, 35);
+
+    [Theory]
+    [InlineData("agents kill agent(S0)", "agents heal all", "S0: failures undone; 2 left out")]
+    [InlineData("frameworks no-offers all", "frameworks heal all", ": failures undone")]
+    [InlineData("fault add update.lost", "fault heal 1", "fault 1 undone")]
+    public void An_undo_is_shown_in_other_words(string failure, string undo, string ending)
+    {
+        Act(failure);
+
+        var result = Act(undo);
+
+        Assert.Contains(" healed", result.Effect);
+        Assert.EndsWith(ending, result.ShownEffect);
+    }
+
+    [Theory]
+    [InlineData("", "; its agent sends it again")]
+    [InlineData(" --for-good", "")]
+    public void A_dropped_message_is_shown_as_lost(string flag, string remark)
+    {
+        Act("messages hold all --type update");
+        _console.Run.Act("tasks force task({task}) FAILED", 1);
+
+        var result = Act($"messages drop 1{flag}");
+
+        Assert.EndsWith($" dropped{remark}", result.Effect);
+        Assert.Equal(result.Effect.Replace(" dropped", " lost"), result.ShownEffect);
+    }
+
+    private ActionResult Act(string line)
+    {
+        var reply = _console.Run.Cluster.Apply(new Command.Act(line));
+        _console.Terminal.App.Complete(line, reply);
+        return Assert.IsType<ReplyContent.Action>(reply.Content).Result;
+    }
+}
