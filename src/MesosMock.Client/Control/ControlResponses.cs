@@ -29,6 +29,12 @@ public sealed record ActionReport
     [JsonInclude]
     internal string? ShownEffect { get; init; }
 
+    /// <summary>The effect without the number of its fault rule, if the console shows it so; else
+    /// null, and from an older mock.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? UnnumberedEffect { get; init; }
+
     /// <summary>The targets that the action affected, in a defined order.</summary>
     public IReadOnlyList<ActionTarget> Touched { get; init; } = [];
 

@@ -1,10 +1,8 @@
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Console.Commands;
 
 /// <summary>The console without a screen: takes keys, snapshots and responses, and returns intents
 /// and dialogs. It never blocks and does no I/O.</summary>
-internal sealed partial class ConsoleApp
+internal sealed class ConsoleApp
 {
     private const string AltPrefix = "Alt-";
 
@@ -335,15 +333,10 @@ internal sealed partial class ConsoleApp
         Context.Show(Context.Heal.OnResult(echo, isHeal: parsed?.Action is HealAllAction));
     }
 
-    /// <summary>Leaves out the number of a fault's rule, unless the user has typed the rule and
-    /// may want to type its number next.</summary>
     private static string ShortenEffect(ActionResult result, ParsedAction? parsed) =>
-        parsed?.Action is FaultShortcut or FaultAction
-            ? RuleNumber.Replace(result.Effect, "fault ", count: 1)
+        parsed is { HidesRuleNumber: true }
+            ? result.UnnumberedEffect ?? OlderMockText.RemoveRuleNumber(result.Effect)
             : result.Effect;
-
-    [GeneratedRegex("fault [0-9]+ ")]
-    private static partial Regex RuleNumber { get; }
 
     private LastAction EchoOf(ActionResult result, string? noun)
     {

@@ -34,6 +34,7 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
             {
                 Warning = report.Warning,
                 ShownEffect = report.ShownEffect,
+                UnnumberedEffect = report.UnnumberedEffect,
             };
             return new(200, result.Effect, new ReplyContent.Action(result));
         }

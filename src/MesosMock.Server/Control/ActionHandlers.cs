@@ -214,6 +214,10 @@ internal sealed class ActionHandlers(EndpointServices services)
         {
             json.WriteString("shown_effect"u8, shown);
         }
+        else if (result.UnnumberedEffect is { } unnumbered)
+        {
+            json.WriteString("unnumbered_effect"u8, unnumbered);
+        }
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)

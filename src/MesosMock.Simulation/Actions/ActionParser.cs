@@ -451,6 +451,10 @@ internal sealed record ParsedAction(
     public bool EndsTasksOfAgents => EndsTasks && Selectors.Any(selector =>
         selector.Kind == TargetKind.Agent || selector.Fields.Any(one => IsOfAgent(one.Field)));
 
+    /// <summary>Whether the console leaves out the number of the line's fault rule. Only a user who
+    /// has typed a whole rule may want to type its number next.</summary>
+    public bool HidesRuleNumber => Action is FaultShortcut or FaultAction;
+
     private static bool IsOfAgent(TargetField field) =>
         field is TargetField.Agent or TargetField.Host or TargetField.Rack or TargetField.Attribute;
 }

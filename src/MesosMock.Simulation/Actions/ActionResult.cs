@@ -26,6 +26,10 @@ public sealed record ActionResult(
     /// <summary>The effect in the screen's words; null if it has those. The effect itself keeps its
     /// released words, since record files have a digest of it.</summary>
     internal string? ShownEffect { get; init; }
+
+    /// <summary>The effect without the number of its fault rule; null unless
+    /// <see cref="ParsedAction.HidesRuleNumber"/>, and from an older mock.</summary>
+    internal string? UnnumberedEffect { get; init; }
 }
 
 /// <summary>The outcome of an action: it was done, or it was refused.</summary>
@@ -40,6 +44,9 @@ internal sealed record ActionOutcome
 
     /// <inheritdoc cref="ActionResult.ShownEffect"/>
     public string? ShownEffect { get; init; }
+
+    /// <summary>The effect without the number of its fault rule; null for no such rule.</summary>
+    public string? UnnumberedEffect { get; init; }
 
     public ActionFacts Facts { get; init; } = ActionFacts.None;
 
@@ -62,6 +69,12 @@ internal sealed record ActionOutcome
 
     public static implicit operator ActionOutcome(ActionRefusal refusal) =>
         new() { Refusal = refusal };
+
+    public ActionOutcome WithRemark(string remark) => this with
+    {
+        Effect = $"{Effect}; {remark}",
+        UnnumberedEffect = UnnumberedEffect is null ? null : $"{UnnumberedEffect}; {remark}",
+    };
 }
 
 /// <summary>A target of an action.</summary>

@@ -44,6 +44,7 @@ internal sealed class ActionRunner(Simulator simulator)
             Facts = outcome.Facts,
             Warning = outcome.Warning,
             ShownEffect = outcome.ShownEffect,
+            UnnumberedEffect = parsed.HidesRuleNumber ? outcome.UnnumberedEffect : null,
         };
         if (parsed.Action.Info is { IsQuestion: false, Role: not ActionRole.Expectation })
         {
@@ -113,7 +114,7 @@ internal sealed class ActionRunner(Simulator simulator)
 
         if (ignored is not null && !simulator.Options.IsOfOlderRecord)
         {
-            outcome = outcome with { Effect = $"{outcome.Effect}; {ignored}" };
+            outcome = outcome.WithRemark(ignored);
         }
 
         _successes[name] = count + 1;

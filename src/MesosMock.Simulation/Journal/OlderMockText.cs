@@ -60,6 +60,21 @@ internal static partial class OlderMockText
         }
     }
 
+    /// <summary>Removes N from the first <c>fault N</c> in an older mock's action result.</summary>
+    public static string RemoveRuleNumber(string effect)
+    {
+        var words = effect.Split(' ');
+        for (var i = 1; i < words.Length; i++)
+        {
+            if (words[i - 1] == "fault" && words[i] is not "" && words[i].All(char.IsAsciiDigit))
+            {
+                return string.Join(' ', words.Where((_, index) => index != i));
+            }
+        }
+
+        return effect;
+    }
+
     /// <summary>Parses from an older mock's action result the facts that a scenario export needs.
     /// Only the mock itself uses the others.</summary>
     private static ActionFacts ReadFacts(string effect) => new()

@@ -44,6 +44,18 @@ public sealed class ControlApiTests
         Assert.Equal("agent S1: failures undone", Text(body, "shown_effect"));
     }
 
+    [Fact]
+    public async Task An_action_on_a_fault_rule_has_its_effect_without_the_number_as_well()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        await master.Control.ActAsync("fault add update.lost");
+
+        var (_, body) = await master.Control.ActAsync("fault disarm 1");
+
+        Assert.Equal("fault 1 disarmed", Text(body, "effect"));
+        Assert.Equal("fault disarmed", Text(body, "unnumbered_effect"));
+    }
+
     [Theory]
     [InlineData("agents kil agent(S0)", 400, "agents kill")]
     [InlineData("agents kill agent(S7)", 404, "agent:S0")]

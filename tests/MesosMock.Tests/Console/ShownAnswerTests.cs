@@ -34,6 +34,24 @@ public sealed class ShownAnswerTests
         Assert.Equal(result.Effect.Replace(" dropped", " lost"), result.ShownEffect);
     }
 
+    [Theory]
+    [InlineData("tasks duplicate all", "✓ fault added: ")]
+    [InlineData("tasks stick task({task})", ": fault added: ")]
+    [InlineData("fault arm 1", "✓ fault armed")]
+    [InlineData("fault fire 1", "opportunity; the rule has no effect with probability=0")]
+    public void The_echo_has_no_rule_number_whether_the_mock_is_old_or_new(string line, string echo)
+    {
+        Act("fault add update.lost --probability 0");
+        Assert.Contains("✓ fault 1 added: ", _console.Screen);
+
+        var task = _console.Run.Cluster.View.Frameworks[0].Tasks[0].Id.Value;
+        var result = Act(line.Replace("{task}", task));
+
+        Assert.Contains(echo, _console.Screen);
+        Assert.Equal(OlderMockText.RemoveRuleNumber(result.Effect), result.UnnumberedEffect);
+        Assert.NotEqual(result.Effect, result.UnnumberedEffect);
+    }
+
     private ActionResult Act(string line)
     {
         var reply = _console.Run.Cluster.Apply(new Command.Act(line));

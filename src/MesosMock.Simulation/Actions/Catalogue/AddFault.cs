@@ -63,8 +63,10 @@ internal sealed class AddFault : ClusterAction
         }
 
         var number = rule!.Number; // without a problem, the rule was added
-        return ActionOutcome.Done(Describe(rule, context)) with
+        var added = Describe(rule, context);
+        return ActionOutcome.Done($"fault {number} {added}") with
         {
+            UnnumberedEffect = $"fault {added}",
             Facts = (rule.FailedAgents ?? facts) with { RuleAdded = number },
             UndoAction = $"fault heal {number}",
         };
@@ -106,7 +108,7 @@ internal sealed class AddFault : ClusterAction
     {
         var options = context.Simulator.Options;
         var fault = rule.Definition;
-        var text = $"fault {rule.Number} added: {RecordedTitles.Of(fault)}";
+        var text = $"added: {RecordedTitles.Of(fault)}";
         if (options.Capacity == CapacityMode.Infinite && fault.NeedsFiniteCapacity is { } part)
         {
             text += $"; {part} {FiniteCapacity.Hint}";

@@ -114,6 +114,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         return ActionOutcome.Done($"fault {rule.Number} {effect}") with
         {
             ShownEffect = Info.Name == Heal ? $"fault {rule.Number} undone" : null,
+            UnnumberedEffect = $"fault {effect}",
             UndoAction = UndoneBy is { } undo ? $"{undo} {rule.Number}" : null,
         };
     }
@@ -261,9 +262,11 @@ internal sealed class FaultShortcut(
         }
 
         var works = string.Join(", ", launched.Select(task => task.Info.Name).Distinct().Order());
+        var when = $"for the next launch of {works}";
         return outcome with
         {
-            Effect = $"for the next launch of {works}: {outcome.Effect}",
+            Effect = $"{when}: {outcome.Effect}",
+            UnnumberedEffect = $"{when}: {outcome.UnnumberedEffect}",
             Facts = outcome.Facts with { WaitsForLaunch = true },
         };
     }
