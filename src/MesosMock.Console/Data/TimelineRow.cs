@@ -13,6 +13,7 @@ internal sealed class TimelineRow(JournalEntry entry)
     private IReadOnlyList<TaskLabel>? _tasks;
     private TaskLabel[] _hit = [];
     private string _effect = "";
+    private string _shownEffect = "";
 
     /// <summary>The journal entry, or the first of several.</summary>
     public JournalEntry Entry => entry;
@@ -67,8 +68,12 @@ internal sealed class TimelineRow(JournalEntry entry)
 
         var sign = effect.IsRefusal ? ThemeMarks.Failed : "✓";
         _effect = $" {sign} {effect.Text}";
-        var hit = (note.Content as ActionSummary)?.Facts.Tasks ?? [];
+        var summary = note.Content as ActionSummary;
+        var hit = summary?.Facts.Tasks ?? [];
         _hit = [.. hit.Take(EntriesMax).Select(task => task.Label)];
+        _shownEffect = _hit is [var only]
+            ? $" {sign} {summary?.LabelledText ?? OlderMockText.PutLabel(effect.Text, only)}"
+            : _effect;
         OnChange();
         return true;
     }
@@ -98,10 +103,7 @@ internal sealed class TimelineRow(JournalEntry entry)
             return $"{Text}: {TaskLabel.List(Tasks, countMax: 1)}";
         }
 
-        var effect = _hit is [var task]
-            ? _effect.Replace($"task {task.Id} ", $"task {task.Text} ", StringComparison.Ordinal)
-            : _effect;
-        return CreateText(entry.WithLabel(), effect);
+        return CreateText(entry.WithLabel(), _shownEffect);
     }
 
     private string CreateText(in JournalEntry first, string effect)

@@ -330,6 +330,9 @@ internal abstract class TargetedAction<T>(
         return ActionOutcome.Done(Heals ? $"{subject} healed{effect}" : $"{subject} {effect}") with
         {
             ShownEffect = Heals ? $"{subject}: failures undone{effect}" : null,
+            LabelledEffect = targets is [ClusterTask] && facts.Tasks is [var task]
+                ? $"task {task.Label.Text} {effect}"
+                : null,
             Facts = facts,
             Touched = [.. targets.Select(target => new TouchedTarget(Kind, idOf(target)))],
             UndoAction = UndoneBy(context) is { } undo

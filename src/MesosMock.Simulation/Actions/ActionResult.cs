@@ -48,6 +48,10 @@ internal sealed record ActionOutcome
     /// <summary>The effect without the number of its fault rule; null for no such rule.</summary>
     public string? UnnumberedEffect { get; init; }
 
+    /// <summary>The effect with the label of its one task in place of the id; null if it does not
+    /// name the one task of <see cref="Facts"/>.</summary>
+    public string? LabelledEffect { get; init; }
+
     public ActionFacts Facts { get; init; } = ActionFacts.None;
 
     public IReadOnlyList<TouchedTarget> Touched { get; init; } = [];
@@ -74,6 +78,7 @@ internal sealed record ActionOutcome
     {
         Effect = $"{Effect}; {remark}",
         UnnumberedEffect = UnnumberedEffect is null ? null : $"{UnnumberedEffect}; {remark}",
+        LabelledEffect = LabelledEffect is null ? null : $"{LabelledEffect}; {remark}",
     };
 }
 

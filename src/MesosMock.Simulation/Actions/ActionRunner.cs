@@ -55,7 +55,11 @@ internal sealed class ActionRunner(Simulator simulator)
             });
         }
 
-        simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts));
+        var labelled = outcome.LabelledEffect ?? outcome.Effect;
+        simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts)
+        {
+            LabelledText = result.Facts.Tasks is [_] ? labelled : null,
+        });
         simulator.Observers.OnActionEnded(parsed, result);
         return new CallReply(200, result.Effect, new ReplyContent.Action(result));
     }

@@ -14,6 +14,10 @@ internal abstract record NoteContent;
 internal sealed record ActionSummary(string Line, string Text, bool IsRefusal, ActionFacts Facts)
     : NoteContent
 {
+    /// <summary>The text with a label in place of the id of the task that the action has hit; null
+    /// unless the facts have exactly one task, and from an older mock.</summary>
+    public string? LabelledText { get; init; }
+
     /// <param name="action">The entry of an action.</param>
     /// <param name="note">A later entry.</param>
     /// <returns>Null if the later entry is not the note about this action.</returns>

@@ -75,6 +75,10 @@ internal static partial class OlderMockText
         return effect;
     }
 
+    /// <summary>Puts a task's label in place of its id in an older mock's action result.</summary>
+    public static string PutLabel(string effect, TaskLabel task) =>
+        effect.Replace($"task {task.Id} ", $"task {task.Text} ", StringComparison.Ordinal);
+
     /// <summary>Parses from an older mock's action result the facts that a scenario export needs.
     /// Only the mock itself uses the others.</summary>
     private static ActionFacts ReadFacts(string effect) => new()

@@ -244,7 +244,10 @@ internal static class RecordCopies
         codec.Text(source?.Line),
         codec.Text(source?.Text),
         codec.Flag(source?.IsRefusal),
-        codec.Part(source?.Facts, CopyActionFacts));
+        codec.Part(source?.Facts, CopyActionFacts))
+    {
+        LabelledText = codec.TextOrNull(source?.LabelledText),
+    };
 
     public static ActionFacts CopyActionFacts(ViewCodec codec, ActionFacts? source) => new()
     {

@@ -88,6 +88,25 @@ public sealed class TaskLabelTests : IDisposable
         Assert.Contains($"task {Api} ", _console.Answers[^1].Reply.Body);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_timeline_labels_the_task_in_the_effect_of_an_action(bool isOlderMock)
+    {
+        Act($"tasks kill task:{Api}");
+        var entries = _console.Journal;
+        var row = new TimelineRow(entries.Last(entry => entry.Kind == JournalKind.Action));
+        var note = entries.Last(entry => entry.Content is ActionSummary);
+        var summary = Assert.IsType<ActionSummary>(note.Content);
+        Assert.Equal("task api afe8 killed", summary.LabelledText);
+
+        var sent = isOlderMock ? summary with { LabelledText = null } : summary;
+        Assert.True(row.TryAddEffect(note with { Content = sent }));
+
+        Assert.EndsWith("✓ task api afe8 killed", row.ShownText);
+        Assert.EndsWith($"✓ task {Api} killed", row.Text);
+    }
+
     [Fact]
     public void The_line_of_a_framework_names_its_missing_task()
     {
