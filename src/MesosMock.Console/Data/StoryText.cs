@@ -89,9 +89,9 @@ internal static class StoryText
     /// <summary>A finding whose message is the verdict's reason keeps only its rule.</summary>
     public static StoryStep BesideVerdict(StoryStep step, ActionStory story)
     {
-        var message = $": {story.Summary}";
-        return step.Text.EndsWith(message, StringComparison.Ordinal)
-            ? step with { Text = step.Text[..^message.Length] }
-            : step;
+        var finding = step.Kind == StoryStepKind.Finding
+            ? step.Finding ?? OlderMockText.ReadFinding(step.Text)
+            : null;
+        return finding?.Message == story.Summary ? step with { Text = finding.Title } : step;
     }
 }

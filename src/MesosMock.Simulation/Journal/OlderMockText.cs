@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Simulation.Journal;
 
 /// <summary>
-/// Reads the texts of an older mock, which sends no <see cref="NoteContent"/> and no
+/// Reads the texts of an older mock, which lacks values such as <see cref="NoteContent"/> and
 /// <see cref="Unmet"/>. The patterns are those of released texts, so they never change.
 /// All such reading is here, with one exception: the client cannot reference this project, so it
 /// has <c>ActionReport.FaultOfOlderMock</c>.
@@ -78,6 +78,12 @@ internal static partial class OlderMockText
     /// <summary>Puts a task's label in place of its id in an older mock's action result.</summary>
     public static string PutLabel(string effect, TaskLabel task) =>
         effect.Replace($"task {task.Id} ", $"task {task.Text} ", StringComparison.Ordinal);
+
+    /// <summary>Parses an older mock's story step about a lint finding: <c>TITLE: MESSAGE</c>.
+    /// </summary>
+    /// <returns>Null if the step has another form.</returns>
+    public static StepFinding? ReadFinding(string step) =>
+        step.Split(": ", 2) is [var title, var message] ? new(title, message) : null;
 
     /// <summary>Parses from an older mock's action result the facts that a scenario export needs.
     /// Only the mock itself uses the others.</summary>

@@ -204,7 +204,12 @@ internal static class StoryCopies
     {
         IsMinor = codec.Flag(source?.IsMinor),
         IsDetail = codec.Flag(source?.IsDetail),
+        Finding = codec.PartOrNull(source?.Finding, CopyStepFinding),
     };
+
+    private static StepFinding CopyStepFinding(ViewCodec codec, StepFinding? source) => new(
+        codec.Text(source?.Title),
+        codec.Text(source?.Message));
 
     private static Suggestion CopySuggestion(ViewCodec codec, Suggestion? source) => new(
         codec.Text(source?.Reason),

@@ -52,6 +52,22 @@ public sealed class ShownAnswerTests
         Assert.NotEqual(result.Effect, result.UnnumberedEffect);
     }
 
+    [Theory]
+    [InlineData("web-1: no room", "lint error RULE")]
+    [InlineData("another reason", "lint error RULE: web-1: no room")]
+    public void A_finding_does_not_repeat_the_reason_of_the_verdict(string summary, string shown)
+    {
+        var steps = new StorySteps(default);
+        steps.Add(default, StepText.OfFinding("lint error RULE", "web-1: no room"), false);
+        var step = Assert.Single(steps.ToList());
+        var ofOlderMock = step with { Finding = null };
+        var story = new ActionStory(1, default, "", "") { Summary = summary };
+
+        Assert.NotNull(step.Finding);
+        Assert.Equal(shown, StoryText.BesideVerdict(step, story).Text);
+        Assert.Equal(shown, StoryText.BesideVerdict(ofOlderMock, story).Text);
+    }
+
     private ActionResult Act(string line)
     {
         var reply = _console.Run.Cluster.Apply(new Command.Act(line));

@@ -315,6 +315,9 @@ internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text
     /// <summary>Whether the line explains the verdict, and tells of no event. Only the whole story
     /// shows it.</summary>
     public bool IsDetail { get; init; }
+
+    /// <summary>Null unless the step tells of a lint finding, and from an older mock.</summary>
+    public StepFinding? Finding { get; init; }
 }
 
 /// <summary>The kinds of a story's steps; the control API shows these names.</summary>

@@ -532,7 +532,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     }
 
     private static StepText StepOf(Finding finding) =>
-        new(StoryStepKind.Finding, $"{TitleOf(finding)}: {finding.Message}");
+        StepText.OfFinding(TitleOf(finding), finding.Message);
 
     private static string TitleOf(Finding finding) =>
         $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}";

@@ -69,6 +69,9 @@ internal sealed class StorySteps(Instant start)
             new StoryStep(line.First - start, line.Text.Kind, line.ToText(), line.IsCaused)
             {
                 IsMinor = line.Text.IsMinor,
+                Finding = line.Text.Finding is var (title, message)
+                    ? new(Keep(title), Keep(message))
+                    : null,
             });
         if (_dropped > 0)
         {
@@ -208,6 +211,9 @@ internal sealed partial record StepText(
 
     public bool NamesTaskState { get; private init; }
 
+    /// <summary>Null unless the step tells of a lint finding.</summary>
+    public StepFinding? Finding { get; private init; }
+
     private bool IsRepair { get; init; }
 
     private bool IsReconciliation { get; init; }
@@ -264,6 +270,9 @@ internal sealed partial record StepText(
 
     public static StepText OfRepair(string title) =>
         new(StoryStepKind.Cluster, title) { IsRepair = true };
+
+    public static StepText OfFinding(string title, string message) =>
+        new(StoryStepKind.Finding, $"{title}: {message}") { Finding = new(title, message) };
 
     public bool EqualsExceptForName(StepText other) =>
         Equals(other with { Name = Name, Task = Task, Agent = Agent });
