@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Actions;
 public sealed class UserTextTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Every_text_parameter_of_an_action_survives_parsing_unchanged()
     {
         var cases = (

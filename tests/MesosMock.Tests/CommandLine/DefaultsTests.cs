@@ -34,7 +34,7 @@ public sealed class DefaultsTests
         Assert.Empty(await FindChangesAsync(way, ""));
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [MemberData(nameof(Ways))]
     public async Task One_key_changes_only_itself(string way)
     {

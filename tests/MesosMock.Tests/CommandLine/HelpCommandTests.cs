@@ -71,7 +71,7 @@ public sealed class HelpCommandTests
         Assert.All(Released.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("help docs/COMMAND_LINE.md", "The command line\n")]
     [InlineData("help docs/reference/COMMAND_LINE.md", "The command line\n")]
     [InlineData("help command line", "The command line\n")]

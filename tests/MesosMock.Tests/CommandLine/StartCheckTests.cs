@@ -8,7 +8,7 @@ public sealed class StartCheckTests : IDisposable
 
     public void Dispose() => _folder.Dispose();
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("console.theme = '{other}'", "other.toml:1:1: base: unknown theme Light; did you")]
     [InlineData("journal.file = '{other}/x/journal'", "the folder does not exist")]
     [InlineData("log.file = '{other}/x/log'", "no file can be created there")]

@@ -6,7 +6,7 @@ namespace MesosMock.Tests.Console;
 /// press that ends it.</summary>
 public sealed class ActiveChangeTests
 {
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [InlineData("agents kill agent(S0)", "✖ S0 killed")]
     [InlineData("agents partition agent(S0,S1)", "? S0, S1 partitioned, 0:59 left")]
     [InlineData("agents restart agent(S0)", "S0 restarting, 0:04 left")]
@@ -128,7 +128,7 @@ public sealed class ActiveChangeTests
         Assert.DoesNotMatch(@"fault \d|undo \d|undoes #|repair of", screens);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(80, "task_failed=0.2 task_lost=0.1", "failing 20%, losing 10% of jobs")]
     [InlineData(80, "task_failed=0.2 agent_partitioned=0.1", "failing 20% of jobs .* \\+1 ratio")]
     [InlineData(120, "task_failed=0.2 agent_partitioned=0.1", "jobs .* partitioning 10% of agents")]

@@ -29,7 +29,8 @@ public sealed class BoardLawTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Seeds))]
     public void Each_agent_appears_once_no_trouble_is_hidden_and_no_failure_moves_an_agent(
         int block)

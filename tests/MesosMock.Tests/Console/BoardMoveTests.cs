@@ -26,6 +26,7 @@ public sealed class BoardMoveTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_few_keys_lead_from_any_cell_to_any_label()
     {
         var console = new BoardConsole(new(240, racks: 6));

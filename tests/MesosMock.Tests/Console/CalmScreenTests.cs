@@ -49,6 +49,7 @@ public sealed class CalmScreenTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_steps_of_a_ratio_are_its_failures_and_their_retries()
     {
         var story = Queue(Bug.None).Act("ratio set task_failed=0.3", 300);
@@ -60,6 +61,7 @@ public sealed class CalmScreenTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_weakness_under_a_ratio_stays_on_the_screen()
     {
         var run = Queue(Bug.IgnoresFailed);

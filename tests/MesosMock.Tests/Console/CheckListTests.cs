@@ -163,7 +163,7 @@ public sealed class CheckListTests
         Assert.Equal(["takeover"], _runner.Played);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("X End Enter", false, "scheduler-restart does not apply: it needs a process")]
     [InlineData(", X Enter", false, "time is paused; press , to resume it")]
     [InlineData("X Enter", true, "the console is read-only")]

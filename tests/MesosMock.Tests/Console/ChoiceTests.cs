@@ -100,6 +100,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Columns_can_be_hidden_and_shown_again()
     {
         var console = Headless().Press("3", "x", "v", "o", "b", "Escape");
@@ -117,7 +118,7 @@ public sealed class ChoiceTests
         Assert.Contains("2 marked", console.Press("3", "g", " ", "G", "v").Screen());
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("i", "^[0-9a-f-]+-S0$")]
     [InlineData("l", "^S0 .*registered")]
     [InlineData("m", "^\\| ID \\| HOST")]

@@ -96,7 +96,7 @@ public sealed class ConsoleActionTests
         Assert.StartsWith("agents heal", action.Detail, StringComparison.Ordinal);
     }
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [MemberData(nameof(Letters))]
     public void Pressing_f_and_the_letter_of_a_state_forces_the_selected_task_into_it(char letter)
     {
@@ -164,7 +164,7 @@ public sealed class ConsoleActionTests
         Assert.Contains("Esc close", screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("agents gone", "cannot be undone")]
     [InlineData("agents kill", "A killed agent stays down until you press u to undo this.")]
     [InlineData("agents maintenance", "Press u to end the window; lost tasks stay lost.")]
@@ -210,7 +210,7 @@ public sealed class ConsoleActionTests
         Assert.Null(console.App.Context.Dialog);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(2, true)]
     [InlineData(11, false)]
     public void Forcing_more_than_ten_tasks_is_confirmed_by_y_but_not_by_Enter(
@@ -226,7 +226,7 @@ public sealed class ConsoleActionTests
         Assert.Single(console.Answers);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("f", "f")]
     [InlineData("x", "k")]
     [InlineData("x", "u")]

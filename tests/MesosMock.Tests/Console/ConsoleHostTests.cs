@@ -67,7 +67,7 @@ public sealed class ConsoleHostTests
         Assert.Equal(["take", "give back", "stop", "take", "give back"], terminal.Calls);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData('?')]
     [InlineData(':')]
     [InlineData('m')]

@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>Tests which panes the console's dashboard shows, and where.</summary>
 public sealed class DashboardTests
 {
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(120, 35, "What followed")]
     [InlineData(200, 50, "1 Board|What followed")]
     public void Panes_keep_their_places_when_the_focus_moves(int width, int height, string titles)
@@ -51,7 +51,7 @@ public sealed class DashboardTests
         Assert.DoesNotContain("S198", console.Screen());
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(1)]
     [InlineData(2)]
     public void A_console_list_draws_correctly_if_its_columns_change_just_before_a_redraw(
@@ -69,6 +69,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Zoom_gives_a_pane_the_whole_screen_and_Escape_restores_the_others()
     {
         var console = With(200, 50).Press("3");

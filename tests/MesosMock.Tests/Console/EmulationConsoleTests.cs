@@ -30,6 +30,7 @@ public sealed class EmulationConsoleTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Each_row_of_the_Ratios_pane_changes_only_its_own_setting_and_can_be_undone()
     {
         using var console = DrivenConsole.ReadyFor(Shortage).Press("6");

@@ -28,6 +28,7 @@ public sealed class ExpectationFormTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_form_sends_only_what_the_user_has_changed()
     {
         var console = new PlayedConsole().Press("V Enter V Tab Tab 4 Tab Tab Tab 9 s Enter");
@@ -39,6 +40,7 @@ public sealed class ExpectationFormTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_form_states_whether_jobs_are_repeated_and_takes_that_back()
     {
         const string Field = "V Tab Tab Tab Tab";
@@ -61,6 +63,7 @@ public sealed class ExpectationFormTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_key_is_offered_after_ten_seconds_of_a_problem_and_opens_at_the_time_limit()
     {
         const string Hint = "V to shorten the time limit";
@@ -78,6 +81,7 @@ public sealed class ExpectationFormTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_key_is_offered_if_a_ratio_can_hit_nothing()
     {
         const string Hint = "V to let the tasks finish";

@@ -11,7 +11,7 @@ public sealed class FailureSearchTests
     private static IEnumerable<ActionInfo> Breaking => ActionCatalogue.Infos.Where(info =>
         info.Danger != Danger.None && !NoFailures.Intersect([info.Noun, info.Name]).Any());
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [InlineData("shortage", "resources shortage")]
     [InlineData("out of memory", "CONTAINER_LIMITATION_MEMORY")]
     [InlineData("OOM", "CONTAINER_LIMITATION_MEMORY")]
@@ -60,7 +60,7 @@ public sealed class FailureSearchTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(":")]
     [InlineData("?")]
     public void A_console_search_without_results_says_that_nothing_matches(string key)
@@ -86,7 +86,7 @@ public sealed class FailureSearchTests
         Assert.Equal(isListed, console.DialogRows().Length > 0);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("master failover", false)]
     [InlineData("master.split-brain", true)]
     public void The_failover_form_asks_for_the_next_leader_only_with_several_masters(

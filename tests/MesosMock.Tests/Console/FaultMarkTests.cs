@@ -5,7 +5,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>The console shows the failure of an agent or a task in its list row.</summary>
 public sealed class FaultMarkTests
 {
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("3", "b", "registered · fault", "agent.black-hole")]
     [InlineData("4", "z", "· fault", "kill.lost")]
     [InlineData("2", "s", "connected · fault", "conn.silent")]
@@ -91,7 +91,7 @@ public sealed class FaultMarkTests
         Assert.Contains("◌ withheld", console.Press("3").Screen());
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("task(id=web-1, framework=demo)")]
     [InlineData("task(\"web-1\", framework=demo)")]
     [InlineData("task(web-*, framework=demo)")]

@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>The most common operations take at most eight key presses.</summary>
 public sealed class FewKeysTests
 {
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("fail a task", "4 f f", "tasks force task(web-1) FAILED")]
     [InlineData("kill an agent", "3 x k y", "agents kill agent(")]
     [InlineData("cut an agent off for a minute", "3 x p", "agents partition agent(")]

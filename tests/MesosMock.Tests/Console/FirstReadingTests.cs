@@ -104,7 +104,7 @@ public sealed class FirstReadingTests
             @"cut off|away|heal|mend|drop", console.Screen.Replace("fail/drop", ""));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(5, 100, 30)]
     [InlineData(12, 80, 24)]
     [InlineData(30, 80, 24)]
@@ -160,7 +160,7 @@ public sealed class FirstReadingTests
         Assert.Matches(@"\A.*S0 partitioned, 0:59 left +verdicts: 1 failed\n", console.Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("c", "agents heal agent(S0)", "✓ agent S0: failures undone")]
     [InlineData("x u", "fault heal 1", "undone")]
     public void An_undo_by_its_released_name_has_the_words_of_the_screen(

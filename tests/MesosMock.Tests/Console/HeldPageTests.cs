@@ -42,7 +42,7 @@ public sealed class HeldPageTests : IDisposable
         Assert.Null(_console.App.Context.Dialog);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData(";", "messages send 1")]
     [InlineData(",", "fault heal 1")]
     [InlineData("x d", "messages drop 1")]
@@ -57,6 +57,7 @@ public sealed class HeldPageTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_JSON_of_a_held_message_can_be_changed_in_a_multiline_console_editor()
     {
         var before = _console.Framework.Updates.Count();

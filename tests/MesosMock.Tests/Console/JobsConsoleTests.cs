@@ -89,6 +89,7 @@ public sealed class JobsConsoleTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_story_that_is_weak_for_a_lost_job_offers_the_form_at_the_deciding_field()
     {
         const string Hint = "V to set whether jobs are retried";

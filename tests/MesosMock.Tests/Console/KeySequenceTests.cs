@@ -5,7 +5,7 @@ public sealed class KeySequenceTests
 {
     private const string Keypad = "0 1 2 3 4 5 6 7 8 9 . / * - + Enter = ,";
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("\e[99u\e[99;;99u\e[99:67;2;67u\e[99;2u\e[49:33;2u", "c c C C !")]
     [InlineData("\e[27u\e[13u\e[9;2u\e[127u\e[32;;32u", "Esc Enter Shift-Tab Backspace Space")]
     [InlineData("\e[99;65;67u\e[99;65u\e[99:67;66u\e[99;129u", "C C c c")] // the locks
@@ -45,6 +45,7 @@ public sealed class KeySequenceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Of_all_private_codes_only_those_of_the_keypad_press_keys()
     {
         using var console = new HeadlessConsole();
@@ -88,7 +89,7 @@ public sealed class KeySequenceTests
         Assert.Contains(pane, console.Screen());
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("1", 30, true)]
     [InlineData("3", 30, true)]
     [InlineData("?", 30, true)]

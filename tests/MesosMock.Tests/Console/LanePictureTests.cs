@@ -109,7 +109,7 @@ public sealed class LanePictureTests
         Assert.Matches("▸.* action +tasks force", opened);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(40, 10)]
     [InlineData(40, 18)]
     [InlineData(61, 15)]

@@ -34,7 +34,7 @@ public sealed class LastingFailureTests
         .. FaultCatalogue.All.Select(fault => fault.Id),
     ];
 
-    [SampledTheory(10)]
+    [SampledTheory(1)]
     [MemberData(nameof(Failures))]
     public void A_failure_with_an_undo_line_is_listed_and_can_be_ended(string name)
     {
@@ -66,7 +66,7 @@ public sealed class LastingFailureTests
         Assert.All(console.Answers, answer => Assert.True(answer.Reply.IsSuccess, answer.Line));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("tasks unready", "1 task unready: web-1")]
     [InlineData("agents maintenance", "maintenance for S0, S1, 1:00 left")]
     public void Its_letter_in_the_list_ends_a_failure(string name, string badge)

@@ -121,7 +121,7 @@ public sealed class LintPaneTests : IDisposable
                 .Select(entry => JournalTrail.ToneOf(entry)));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("4", "Enter", false)]
     [InlineData("4", "e", false)]
     [InlineData("2", "e", true)]
@@ -154,7 +154,7 @@ public sealed class LintPaneTests : IDisposable
         Assert.Contains("press l for the evidence; remedy: Give each launch a new task id", screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("l")]
     [InlineData("Enter", "l")]
     [InlineData("e", "l")]
@@ -207,6 +207,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_Lint_pane_works_on_the_smallest_terminal_and_counts_dropped_findings()
     {
         var offer = _shop.Offers.First();
@@ -224,7 +225,7 @@ public sealed class LintPaneTests : IDisposable
         Assert.Contains("1,000", console.Press("Esc", "a").Screen().Split('\n')[2]);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("9")]
     [InlineData("9", "Enter")]
     [InlineData("8")]

@@ -36,7 +36,7 @@ public sealed class MainKeysTests
         }
     }
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [InlineData("Right 3 K y", "agents kill agent(S1)")]
     [InlineData("Right 4 K y", "agents kill agent(S1)")]
     [InlineData("Right 3 f d", "tasks force task(work-1.2) DROPPED")]

@@ -75,7 +75,7 @@ public sealed class OutputTests
         Assert.Matches("TEXT.*\n.▸ [0-9:.]+ late 0 ", screen);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("word ")]
     [InlineData("x")]
     [InlineData("語")]

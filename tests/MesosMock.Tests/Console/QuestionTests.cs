@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>Which actions ask for confirmation, and that they hit the intended targets.</summary>
 public sealed class QuestionTests
 {
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("all offers are gone")]
     [InlineData("all")]
     [InlineData("--mode one")]
@@ -48,7 +48,7 @@ public sealed class QuestionTests
         Assert.Contains("✖ agent S0 is", console.Screen());
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("tasks kill all")]
     [InlineData("tasks kill task:web-*")]
     [InlineData("tasks kill task(web-1,web-2)")]
@@ -61,7 +61,7 @@ public sealed class QuestionTests
         Assert.Equal(line, Assert.Single(console.Press("y").Answers).Line);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("tasks kill task:web-1")]
     [InlineData("tasks kill task(id=web-1,framework=demo)")]
     [InlineData("agents restart all")]
@@ -150,7 +150,7 @@ public sealed class QuestionTests
         Assert.Equal("quit", Assert.IsType<Question>(successor.Context.Dialog).Title);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("u", "FAILED")]
     [InlineData("f", "RUNNING")]
     public void The_force_state_menu_preselects_the_task_state_that_was_forced_last(

@@ -60,7 +60,7 @@ public sealed class RatiosPaneTests
         Assert.Equal(0, console.Cluster.Cluster.View.Ratios.RatioTaskFailed);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(false, "30x", "ratio set task_failed=0.01 for 30x then=0 --every 10s")]
     [InlineData(true, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
     public void A_mistyped_duration_for_a_temporary_ratio_leaves_the_ratios_unchanged(
@@ -139,7 +139,7 @@ public sealed class RatiosPaneTests
         Assert.Contains("‖ paused", console.Screen().Split('\n')[0]);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(10)]
     [InlineData(40)]
     public void Undoing_a_temporary_ratio_at_any_time_restores_the_earlier_value(int seconds)

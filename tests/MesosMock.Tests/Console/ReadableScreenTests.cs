@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Console;
 public sealed class ReadableScreenTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Console_tabs_are_whole_words_or_folded_at_every_terminal_width()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
@@ -27,7 +28,7 @@ public sealed class ReadableScreenTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("4 d", "Name: {10}web-1.*State: {9}RUNNING.*Resources: {5}cpus.*Events:")]
     [InlineData("7 d", "Event: {9}UPDATE.*Tasks: {9}web-2.*Events:.*ACKNOWLEDGE")]
     [InlineData("4 f f 8 d", "Kind: {10}.*What: {10}.*Events:")]

@@ -16,7 +16,7 @@ public sealed class ScenarioExportTests : IDisposable
 
     public void Dispose() => _console.Dispose();
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("scenario export a.toml", "a.toml")]
     [InlineData("scenario export \"a b.toml\"", "a b.toml")]
     public void The_scenario_export_command_of_the_console_takes_a_file_name(

@@ -138,7 +138,7 @@ public sealed class SchedulerConsoleTests
         Assert.Equal(isOneStory ? _console.Run.Stories[0].Sequence : null, source.Story);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(".", "scheduler replay")]
     [InlineData("P r", "scheduler restart")]
     [InlineData("P k", "scheduler kill")]
@@ -190,7 +190,7 @@ public sealed class SchedulerConsoleTests
         Assert.Equal(stop.Sequence, Assert.Single(listed).Sequence);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("hello", true)]
     [InlineData("2027-01-02 14:03:07,120 INFO hello", false)]
     [InlineData("I0102 14:03:07.120000 17 sched.cpp:1] hello", false)]

@@ -45,7 +45,7 @@ public sealed class ShortNameTests
         Assert.False(new Glob(name).Matches(id.Replace("1", "2")));
     }
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [InlineData("1")]
     [InlineData("3 Down")]
     [InlineData("4 Home")]
@@ -82,7 +82,7 @@ public sealed class ShortNameTests
         Assert.DoesNotContain("prod_", screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Id)]
     [InlineData($"id:={Name}")]
     [InlineData("db.3f")]

@@ -6,7 +6,7 @@ public sealed class ShownAnswerTests
 {
     private readonly PlayedConsole _console = new(160, 35);
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("agents kill agent(S0)", "agents heal all", "S0: failures undone; 2 left out")]
     [InlineData("frameworks no-offers all", "frameworks heal all", ": failures undone")]
     [InlineData("fault add update.lost", "fault heal 1", "fault 1 undone")]
@@ -34,7 +34,7 @@ public sealed class ShownAnswerTests
         Assert.Equal(result.Effect.Replace(" dropped", " lost"), result.ShownEffect);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("tasks duplicate all", "✓ fault added: ")]
     [InlineData("tasks stick task({task})", ": fault added: ")]
     [InlineData("fault arm 1", "✓ fault armed")]

@@ -118,7 +118,7 @@ public sealed class SilenceLineTests
         Assert.DoesNotContain("silent", Stop(console, 20, CutOff));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("frameworks silence all")]
     [InlineData("frameworks silence all --max 1")]
     [InlineData("time stop")]

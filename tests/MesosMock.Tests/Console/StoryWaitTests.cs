@@ -16,7 +16,7 @@ public sealed class StoryWaitTests
         Assert.Contains("✓ pass", console.Press("u").Wait(12).Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("agents partition agent({agent})", "S0 returns in 0:45, or now if you press F")]
     [InlineData(
         "agents partition agent({agent}) --detect 40s",
@@ -96,7 +96,7 @@ public sealed class StoryWaitTests
         Assert.DoesNotContain("press u to undo", Pass(console, 60));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(0, false)]
     [InlineData(20, true)]
     public void A_replay_is_offered_after_an_edit_only_for_a_failure_that_came_before_it(

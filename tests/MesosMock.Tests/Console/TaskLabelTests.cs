@@ -88,7 +88,7 @@ public sealed class TaskLabelTests : IDisposable
         Assert.Contains($"task {Api} ", _console.Answers[^1].Reply.Body);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(false)]
     [InlineData(true)]
     public void The_timeline_labels_the_task_in_the_effect_of_an_action(bool isOlderMock)

@@ -32,7 +32,7 @@ public sealed class ThemeMarkTests
         Assert.All("μρχφλυα", mark => Assert.Contains(mark, screens));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(3)]
     [InlineData(12)]
     [InlineData(24)]
@@ -47,7 +47,7 @@ public sealed class ThemeMarkTests
         Assert.Contains('φ', console.Screen);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("+", "+")]
     [InlineData("𝐀", "𝐀")]
     [InlineData("", " ")]

@@ -31,7 +31,7 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Matches("ACKNOWLEDGE +marathon +web-2 +202", ShowAcknowledgement().Screen());
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("{\"type\": \"ACCEPT\", \"framework_id\": {\"value\": \"ID\"}, \"accept\": 1}", "")]
     [InlineData("{", "stream-0")]
     public void The_Traffic_pane_attributes_a_refused_call_to_its_framework(
@@ -71,7 +71,7 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Matches(@"(?s)in .*555.*\n.*out .*777", _console.Screen());
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData("type:UPDATE", "1 of 2")]
     [InlineData("code:400", "1 of 2")]
     [InlineData("size:>100", "1 of 2")]

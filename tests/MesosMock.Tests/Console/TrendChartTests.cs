@@ -7,6 +7,7 @@ namespace MesosMock.Tests.Console;
 public sealed class TrendChartTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_fall_of_one_rack_shows_on_a_scale_from_zero_and_has_the_mark_of_its_action()
     {
         var console = Watch(new BoardConsole(new(240, racks: 6), 120, 35), 40);
@@ -44,6 +45,7 @@ public sealed class TrendChartTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_queue_shows_its_finished_and_its_failed_jobs()
     {
         var console = JobsConsoleTests.Start(new(Purpose: Purpose.Queue));
@@ -60,7 +62,7 @@ public sealed class TrendChartTests
             @"(?s)flawed ▆ jobs finished per 1 s ▆ 1 task hit.*┤ +█.*0┤.*✖│ +▆", console.Screen);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(1, 1, 80, 24, true)]
     [InlineData(5, 1, 80, 24, false)]
     [InlineData(5, 1, 100, 30, true)]

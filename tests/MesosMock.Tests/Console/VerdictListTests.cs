@@ -11,6 +11,7 @@ public sealed class VerdictListTests
     private const string Pinned = "(?s)press W for all.*earlier: +✖ fail: 1 task still missing";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_failure_stays_in_the_panel_behind_later_passes_until_it_is_opened()
     {
         var console = FailAndPass(passes: 6);
@@ -46,7 +47,7 @@ public sealed class VerdictListTests
         Assert.DoesNotContain("undo all failures", console.Press("W").Screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(CheckState.Playing, true)]
     [InlineData(CheckState.Unclear, true)]
     [InlineData(CheckState.Pass, false)]

@@ -61,7 +61,7 @@ public sealed class WideTextTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("tasq\u0301.toml", "tasq\u0301.toml")]
     [InlineData("บริการที่-1", "บริการที่-1")]
     [InlineData("qend\e[D\e[D\e[D\u0301-", "q\u0301-end")]

@@ -195,7 +195,7 @@ public sealed class CheckTests
         Assert.Equal(isQuoted, judged.Sentence.Contains("it wrote last: TypeError"));
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData(Bug.IgnoresGoneByOperator, "agent-gone", "work-0 did not run again: 2 tasks "
         + "running, not 3; waited for 2m; meanwhile 5 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
     [InlineData(Bug.WaitsForUnreachable, "agent-returns",

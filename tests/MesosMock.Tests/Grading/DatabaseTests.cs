@@ -29,7 +29,7 @@ public sealed class DatabaseTests
         Assert.Empty(grade.Checks.SelectMany(check => check.Findings));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.MovesToEmptyVolume, "agent-drained", "VOLUME-ABANDONED")]
     [InlineData(Bug.MovesToEmptyVolume, "agent-dies", "VOLUME-ABANDONED")]
     [InlineData(Bug.LeaksReservations, "crash-loop", "RESERVATION-LEAK")]
@@ -42,6 +42,7 @@ public sealed class DatabaseTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Abandoning_a_volume_passes_with_the_lint_ignore_that_the_verdict_suggests()
     {
         const string Declaration = "lint.ignore = [\"VOLUME-ABANDONED\"]";

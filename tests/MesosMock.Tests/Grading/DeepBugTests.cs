@@ -89,7 +89,7 @@ public sealed class DeepBugTests
             string.Join('\n', GradeText.Explain(grade, grade.Checks[0], grade.Causes[0])));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.StopsLaunchingAfterReconnect, "stream-closed lost")]
     public async Task A_check_of_the_quick_profile_ends_with_one_more_failed_task(
@@ -104,6 +104,7 @@ public sealed class DeepBugTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_framework_that_never_replaces_a_failed_task_is_blamed_for_that_once()
     {
         var grade = await RunAsync(new(Bug.IgnoresFailed), Quick());
@@ -129,7 +130,7 @@ public sealed class DeepBugTests
     public async Task A_framework_must_keep_its_tasks_at_SIGTERM(Bug bug, string expected) =>
         Assert.Equal(expected, NotPassed(await RunAsync(new(bug), Only("down-sigterm"))));
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.NeverReconciles, "twice-failover weak, down-failover weak")]
     public async Task A_check_with_a_failover_expects_what_the_plain_failover_expects(

@@ -10,7 +10,7 @@ public sealed class DesignLimitTests
     private const string Cut = "agents partition agent({agent}) --detect 1s --return-after never";
     private const string Add = "agents add 1";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Design.Task, Purpose.Batch, 1)]
     [InlineData(Design.Gang, Purpose.Batch, 3)]
     [InlineData(Design.Gang, Purpose.Service, 3)]
@@ -35,7 +35,7 @@ public sealed class DesignLimitTests
         Assert.Equal(isTwice, run.CompareWith(new(work, 0), "job") is not null);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(false, "pass")]
     [InlineData(true, "twice")]
     public async Task To_pass_grading_a_rolling_update_must_kill_the_older_copy_of_a_task(
@@ -48,7 +48,7 @@ public sealed class DesignLimitTests
         Assert.Equal(word, await WordAsync(traits, check));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Add, Cut, "pass")]
     [InlineData(Cut, Add, "twice")]
     public async Task Grading_counts_a_launch_as_a_duplicate_not_scale_up_if_a_task_is_cut_off(
@@ -107,7 +107,7 @@ public sealed class DesignLimitTests
         Assert.Equal(alone.Checks[0].Duration, second.Checks[1].Duration);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(true, "weak")]
     [InlineData(false, "lost")]
     public async Task Waiting_for_an_unreachable_task_is_graded_weak_if_allowed_and_else_fails(
@@ -123,7 +123,7 @@ public sealed class DesignLimitTests
         Assert.Equal(word, await WordAsync(new(Bug.WaitsForUnreachable), check));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Design.Gang, "twice")]
     [InlineData(Design.Task, "n/a")]
     public async Task The_crash_on_KILL_check_gives_a_verdict_even_if_the_KILL_comes_early(

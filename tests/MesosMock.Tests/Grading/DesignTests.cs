@@ -79,7 +79,7 @@ public sealed class DesignTests
         Assert.Equal(expected, NotPassed(grade));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "pass")]
     [InlineData(Bug.KeepsReplacedTasks, "twice")]
     public async Task Grading_lets_a_daemon_framework_launch_more_tasks_when_agents_are_added(

@@ -107,6 +107,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_evidence_and_red_bars_of_a_grade_report_show_the_tasks_that_run_twice()
     {
         var grade = await RunAsync(new(Bug.KeepsReplacedTasks), Only("agent-returns"));
@@ -163,7 +164,8 @@ public sealed class GradeReportTests
         Assert.StartsWith("::warning title=agent-dies weak::", lines[10]);
     }
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData("lost", 0)]
     [InlineData("dead", 0)]
     [InlineData("fail", 0)]
@@ -215,6 +217,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Grade_writes_the_output_of_the_framework_to_one_log_file_per_check()
     {
         using var folder = new TemporaryFolder();

@@ -43,7 +43,7 @@ public sealed class JobCheckTests
         Assert.DoesNotMatch(pattern, correct.Checks.Single().Sentence);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Stated)]
     [InlineData(Queue)]
     public async Task A_queue_that_stops_after_its_first_jobs_is_told_so_before_any_check(

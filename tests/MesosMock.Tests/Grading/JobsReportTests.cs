@@ -97,6 +97,7 @@ public sealed class JobsReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_report_of_a_grade_has_the_lost_job()
     {
         var plan = SimulatedGrade.Only("task-failed");

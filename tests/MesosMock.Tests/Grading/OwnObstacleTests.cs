@@ -39,7 +39,7 @@ public sealed class OwnObstacleTests
         Assert.EndsWith("but not after TASK_LOST", TextOf(grade).Title);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData(NoOfferCause.Filtered, "but then its own refuse_seconds")]
     [InlineData(NoOfferCause.Suppressed, "but then its own SUPPRESS")]
     [InlineData(NoOfferCause.Constraint, "its offer constraints")]

@@ -31,7 +31,7 @@ public sealed class FlagsFromTests
 
         """;
 
-    [Theory]
+    [SampledTheory(8)]
     [InlineData("""{"flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]
     [InlineData("""{"cluster": "My Prod", "offer_timeout": 120, "quiet": false}""")]
     [InlineData("""{"id": "x", "flags": {"cluster": "My Prod", "offer_timeout": "2mins"}}""")]

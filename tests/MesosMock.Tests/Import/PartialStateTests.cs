@@ -75,7 +75,8 @@ public sealed class PartialStateTests
         return kinds;
     }
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Kinds))]
     public async Task A_saved_task_runs_and_is_shown_without_any_optional_member(
         string source, string kind)
@@ -101,7 +102,7 @@ public sealed class PartialStateTests
         Assert.True(failures.Count == 0, string.Join('\n', failures));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("container_id", "192.0.2.9")]
     [InlineData("ip_addresses", "172.17.0.2")]
     [InlineData("ip_address", "172.17.0.2")]

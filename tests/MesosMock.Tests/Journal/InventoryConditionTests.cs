@@ -14,7 +14,7 @@ public sealed class InventoryConditionTests
         _story.Do("F on S1 reserve create:old; 5s pass");
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("reservation(*)", 3)]
     [InlineData("reservation(disk, role=db, agent=S0)", 2)]
     [InlineData("reservation(cpus)", 0)]

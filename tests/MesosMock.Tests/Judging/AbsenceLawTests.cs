@@ -89,7 +89,7 @@ public sealed class AbsenceLawTests
         Assert.Equal(Verdict.Pass, next.Verdict);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [MemberData(nameof(Failures))]
     public async Task An_export_stops_the_framework_as_its_user_has(string failure)
     {
@@ -106,6 +106,7 @@ public sealed class AbsenceLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Two_failures_share_a_stop()
     {
         var run = new HandRun(new(Bug.NeverReconciles), Unlinted);

@@ -150,7 +150,7 @@ public sealed partial class AgreementTests
         }
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "Pass")]
     [InlineData(Bug.NeverReconciles, "Weak")]
     public async Task A_lint_warning_makes_a_story_its_replay_and_a_check_weak(

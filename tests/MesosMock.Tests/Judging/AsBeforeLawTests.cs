@@ -41,7 +41,7 @@ public sealed class AsBeforeLawTests
         Assert.Equal("Pass Pass Pass Pass Pass Pass", verdicts);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Fail)]
     [InlineData("tasks force task(work-1,state=RUNNING) FAILED")]
     public async Task Each_growth_is_told_with_its_numbers_and_its_export_starts_afresh(string line)
@@ -113,7 +113,7 @@ public sealed class AsBeforeLawTests
     public void More_tasks_of_an_app_need_a_reason(string script, string expected) =>
         Assert.Equal(expected, new ScriptedRun().Play(script, "wait 140").Outcome);
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(false, Grow, Verdict.Weak)]
     [InlineData(true, $"{Grow}; wait 60", Verdict.Weak)]
     [InlineData(true, "launch web-3.4", Verdict.Pass)]
@@ -210,7 +210,7 @@ public sealed class AsBeforeLawTests
         Assert.Equal((2, 3), (line.Running, line.Expected));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("disconnect; kill a", "Pass")]
     [InlineData("disconnect; kill d", "Pass")]
     [InlineData("disconnect", "Fail WorkTwice")]

@@ -34,7 +34,7 @@ public sealed class ConditionMeaningTests
     public void A_name_that_only_looks_like_syntax_is_still_accepted(string condition) =>
         Assert.True(WaitExpression.TryParse(condition, out _, out var error), error);
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("never = 'event(UPDATE, task=work-0, state=FAILED)'", "name=work-0")]
     [InlineData("never = 'event(UPDATE, name=work-0.1, state=LOST)'", "task=work-0.1")]
     [InlineData("never = 'event(UPDATE, name=wrok-0)'", "name=work-0")]

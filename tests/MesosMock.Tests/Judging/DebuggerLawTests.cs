@@ -46,7 +46,8 @@ public sealed class DebuggerLawTests
 
     private static IEnumerable<int> Moments => Enumerable.Range(-1, CallsMax + 2);
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Cases))]
     public void A_correct_framework_passes_wherever_it_stops(string framework, string failure)
     {

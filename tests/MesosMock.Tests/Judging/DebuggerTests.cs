@@ -37,6 +37,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_story_stays_open_without_a_countdown_and_its_export_has_the_default_limit()
     {
         var run = Start(new(Bug.IgnoresFailed));
@@ -104,6 +105,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_framework_whose_failover_timeout_runs_out_in_a_stop_may_take_a_new_id()
     {
         var run = Start(new());
@@ -240,7 +242,8 @@ public sealed class DebuggerTests
         Assert.False(result.Scenario.Server.Cluster.Design.HasNoTimeLimit);
     }
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(Off, true)]
     [InlineData(On, false)]
     public async Task A_stop_in_a_replay_costs_no_verdict_only_without_limits(
@@ -371,6 +374,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_optional_wait_does_not_fail_a_framework_for_the_time_without_limits()
     {
         var (scenario, fresh) = Prepare("""

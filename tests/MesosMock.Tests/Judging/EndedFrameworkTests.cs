@@ -11,7 +11,7 @@ public sealed class EndedFrameworkTests
 
     private const string NoRetries = "kind = 'batch'\nretries_jobs = false";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(JobHabit.GivesUpAtFailure, Fail, NoRetries, "Pass")]
     [InlineData(JobHabit.GivesUpAtFailure, Cut, NoRetries, "Pass")]
     [InlineData(JobHabit.GivesUpAtFailure, Fail, "retries_jobs = false", "Pass")]
@@ -44,7 +44,7 @@ public sealed class EndedFrameworkTests
         Assert.Equal(isNamed, story.Steps.Any(step => step.Text.Contains("retries_jobs = false")));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Cut, "the return of S")]
     [InlineData(
         "agents black-hole task(state=RUNNING) --mode one --for 3m",

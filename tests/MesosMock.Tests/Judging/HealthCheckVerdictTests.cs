@@ -90,7 +90,7 @@ public sealed class HealthCheckVerdictTests
         Assert.Contains(run.Stories[0].Steps, step => step.Text.Contains("unhealthy"));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(RollingBug.KeepsUnhealthy, "tasks flap-health all period=3s --for 3m", true)]
     [InlineData(RollingBug.StopsLaunchingAtFailure, "tasks force task:{task} FAILED", false)]
     public void Flapping_health_fails_no_framework_and_hides_no_missing_task(

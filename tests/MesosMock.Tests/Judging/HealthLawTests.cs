@@ -40,6 +40,7 @@ public sealed class HealthLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_line_of_a_broken_framework_is_red_during_its_story_and_after_it()
     {
         var seen = Play(new(Bug.NeverResubscribes), seed: 1);

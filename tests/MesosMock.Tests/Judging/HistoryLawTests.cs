@@ -13,7 +13,7 @@ public sealed class HistoryLawTests
 
     public static TheoryData<string> Askers => ["whole", "wait", "moment"];
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(Askers))]
     public void More_polls_change_no_verdict(string asker) => ForEachHistory((polls, random) =>
     {

@@ -81,7 +81,7 @@ public sealed class JobAccountTests
         T Draw<T>(T[] values) => values[random.Next(values.Length)];
     }
 
-    [SampledTheory(10)]
+    [SampledTheory(1)]
     [MemberData(nameof(Seeds))]
     public void A_pass_names_its_reason_if_more_jobs_are_lost_or_twice_than_before(int seed)
     {

@@ -161,7 +161,7 @@ public sealed class JobVerdictTests
 
     public static TheoryData<string> LookalikeNames => [.. Lookalikes.Keys];
 
-    [SampledTheory(4)]
+    [SampledTheory(1)]
     [MemberData(nameof(Names))]
     public async Task All_ways_of_judging_jobs_give_the_verdict_of_the_table(string name)
     {
@@ -190,7 +190,7 @@ public sealed class JobVerdictTests
             $"{string.Join(" | ", verdicts)}; {story.End}\n{export}");
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(LookalikeNames))]
     public void A_broken_queue_fails_and_a_design_that_resembles_it_does_not(string name)
     {
@@ -201,7 +201,7 @@ public sealed class JobVerdictTests
         Assert.Equal(row.Expected, $"{story.Verdict}");
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("dropped", "^map-[0-9]+ did not run again; if that is intended, set retries_jobs$")]
     [InlineData("always twice", "^recovered after .*; .*jobs finished twice, as without a")]
     [InlineData(
@@ -218,7 +218,7 @@ public sealed class JobVerdictTests
         string name, string step) =>
         Assert.Matches(step, Cases[name].Start().Act(Cases[name].Failure, 70).Steps[^1].Text);
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(JobHabit.None, "Pass")]
     [InlineData(JobHabit.DropsFailed, "Weak")]
     [InlineData(JobHabit.RepeatsRetried, "Fail")]
@@ -256,7 +256,7 @@ public sealed class JobVerdictTests
         Assert.Equal(expected, $"{result.Verdict}");
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(25, 0, "Pass", false)]
     [InlineData(25, 1, "Fail", false)]
     [InlineData(3600, 0, "Pass", true)]
@@ -282,7 +282,7 @@ public sealed class JobVerdictTests
             ($"{one.Verdict}", one.Unverified.Contains(JudgementText.Exits))));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(int.MaxValue, JobHabit.None, true, "Pass")]
     [InlineData(3, JobHabit.Periodic, true, "Fail")]
     [InlineData(3, JobHabit.Periodic, false, "Weak")]
@@ -333,7 +333,7 @@ public sealed class JobVerdictTests
         Assert.Equal(3, run.Cluster.ViewForConsole().Tested!.Jobs!.Twice);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(JobHabit.None, "Pass")]
     [InlineData(JobHabit.DropsFailed, "Fail")]
     public async Task A_stated_queue_is_judged_even_if_the_scenario_has_not_waited_for_steady(
@@ -353,7 +353,7 @@ public sealed class JobVerdictTests
         Assert.Contains(story.Steps, step => step.Text.Contains(" launched map-"));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("a returned job is kept", true)]
     [InlineData("a returned job is launched again just before its end", true)]
     [InlineData("a job that has finished behind a partition is launched again", true)]

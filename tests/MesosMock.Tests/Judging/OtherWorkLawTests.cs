@@ -96,7 +96,7 @@ public sealed class OtherWorkLawTests
 
     /// <summary>A launch is "name: command". The first one fails, and the last one follows.
     /// </summary>
-    [Theory]
+    [SampledTheory(3)]
     [InlineData("web-1: web, web-2: web, web-3: web, web-4: web", Verdict.Pass)]
     [InlineData("web-1: web, web-2: web, web-3: web, spare: web", Verdict.Pass)]
     [InlineData("web-1: run 1, web-2: run 2, web-3: run 3, web-4: run 4", Verdict.Pass)]

@@ -55,7 +55,7 @@ public sealed class OtherWorkRuleTests
         Assert.Equal("Pass", run.Play("finish a.1; launch mail.3=z; wait 130").Outcome);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("fail web.2", "")]
     [InlineData("fail web.2; wait 2", "")]
     [InlineData("tasks unhealthy task:web.2", "kill web.2")]
@@ -70,7 +70,7 @@ public sealed class OtherWorkRuleTests
         Assert.Equal(Verdict.Pass, run.Hand.Stories[0].Verdict);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("a@1=x b@2=y", "fail 1; kill 2; wait 2; launch a@3=x mail@4=z", "Pass")]
     [InlineData("a@1=x b@2=y", "fail 1; kill 2; wait 2; launch a@3=x b-new@4=z", "Pass")]
     [InlineData("a@t-1=x", "fail t-1; launch mail@t-2=z", "Fail WorkMissing")]

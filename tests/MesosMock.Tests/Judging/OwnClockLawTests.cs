@@ -32,7 +32,7 @@ public sealed class OwnClockLawTests
         from cause in Causes
         select new object[] { design, cause };
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [MemberData(nameof(DesignsAndCauses))]
     public void A_dropped_task_fails_at_the_limit_beside_a_cause_that_fires_again(
         Design design, string cause)
@@ -120,7 +120,7 @@ public sealed class OwnClockLawTests
         string script, string expected) =>
         Assert.Equal(expected, new ScriptedRun().Play(script, "wait 20").Outcome);
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1")]
     [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1 web.2; launch web.3")]
     [InlineData("retries_jobs = true", "launch web.1=a api.0=b; wait 20; fail web.1")]

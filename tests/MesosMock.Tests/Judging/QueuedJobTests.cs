@@ -10,7 +10,7 @@ public sealed class QueuedJobTests
     private const string Retry = "launch a.2=a; wait 10";
     private const string Others = "launch d=d; wait 42; launch e=e; wait 42";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("", Retry, "Pass", @"; a ran again after 4\d s, behind 2 other jobs")]
     [InlineData(Retries, Retry, "Pass", @"; a ran again after 4\d s, behind 2 other jobs")]
     [InlineData("", Others, "Weak WorkMissing", "^a did not run again")]
@@ -77,7 +77,8 @@ public sealed class QueuedJobTests
         Assert.Contains("a ran again after 4 min, behind 1 other job", run.Story.End);
     }
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(JobHabit.None, false)]
     [InlineData(JobHabit.StopsAtFailure, true)]
     public void A_long_queue_does_not_fail_under_a_ratio(JobHabit habit, bool fails)

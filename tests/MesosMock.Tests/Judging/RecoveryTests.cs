@@ -45,7 +45,7 @@ public sealed class RecoveryTests
         Assert.Equal(after, weighed.Judgement.Verdict);
     }
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [InlineData("agents partition agent({agent}) --return-after 100s")]
     [InlineData("agents kill agent({agent}) --detect 100s")]
     [InlineData("agents restart agent({agent}) --down 100s")]

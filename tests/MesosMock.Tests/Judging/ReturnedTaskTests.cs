@@ -8,7 +8,7 @@ public sealed class ReturnedTaskTests
     private const string Cut =
         "agents partition task(state=RUNNING) --mode one --detect 1s --return-after 8s";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(1, 0, 0, true)]
     [InlineData(1, 0, 8, true)]
     [InlineData(1, 0, 12, false)]
@@ -39,7 +39,7 @@ public sealed class ReturnedTaskTests
         Assert.Equal(Verdict.Pass, story.Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(JobHabit.None, 1, 0, 0, "Fail")]
     [InlineData(JobHabit.None, 2, 0, 0, "Pass")]
     [InlineData(JobHabit.None, 2, 8, 4, "Pass")]

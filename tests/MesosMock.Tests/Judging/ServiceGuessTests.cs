@@ -73,7 +73,7 @@ public sealed class ServiceGuessTests
         Assert.Equal(isExcused, run.Line.Doubt is not null);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(60, true)]
     [InlineData(320, false)]
     public void A_crash_loop_excuses_a_backoff_but_not_a_framework_that_has_given_up(

@@ -263,6 +263,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_grade_summary_counts_unverified_passes_separately()
     {
         var queue = new FrameworkTraits(Bug.DropsFailedWork, Purpose.Queue);

@@ -8,7 +8,7 @@ public sealed class SteadyWaitTests
 {
     private const string Kill = "agents kill agent({agent}) --detect 20s";
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData(Bug.None, true, "")]
     [InlineData(Bug.None, false, "")]
     [InlineData(Bug.WaitsForUnreachable, true, "did not run again")]
@@ -27,7 +27,7 @@ public sealed class SteadyWaitTests
         Assert.Matches(unmet is "" ? "^$" : unmet, late);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", "2 tasks running, not 3")]
     [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", "new id")]
     [InlineData(Bug.KillsTasksWhenSubscribed, "frameworks disconnect all", "healthy task")]

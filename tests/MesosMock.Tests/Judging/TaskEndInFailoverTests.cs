@@ -36,6 +36,7 @@ public sealed class TaskEndInFailoverTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_story_and_the_export_of_an_ignored_end_blame_the_framework()
     {
         var run = new HandRun(Bug.IgnoresFailed);

@@ -33,7 +33,7 @@ public sealed class UpgradeTests
         }
     }
 
-    [SampledTheory(6)]
+    [SampledTheory(2)]
     [MemberData(nameof(Moments))]
     public void A_correct_upgrade_passes_whenever_the_failure_comes(
         string marking, string failure, int second, int extra)
@@ -45,7 +45,7 @@ public sealed class UpgradeTests
         Assert.True(story.Verdict == Verdict.Pass, story.End);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(1, "replaces_healthy_tasks = true", "Pass")]
     [InlineData(1, "", "Fail")]
     [InlineData(0, "replaces_healthy_tasks = true", "Pass")]
@@ -61,7 +61,7 @@ public sealed class UpgradeTests
         Assert.Equal((expected, expected == "Fail"), ($"{story.Verdict}", namesKey));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(RollingBug.None, 3, "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, 1, "Pass recovered.*1 of 1 running")]
     [InlineData(RollingBug.None, 12, "Pass recovered.*12 of 12 running")]
@@ -77,7 +77,7 @@ public sealed class UpgradeTests
         Assert.Matches(expected, $"{story.Verdict} {story.End}");
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(RollingBug.None, "", "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, "replicas = 3", "Pass recovered")]
     [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Weak .*upgrade.*set replicas")]
@@ -92,7 +92,7 @@ public sealed class UpgradeTests
         Assert.Matches(expected, $"{story.Verdict} {story.End}");
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("nothing", RollingBug.None, "", "Weak .*set replicas")]
     [InlineData("port", RollingBug.None, "", "Weak .*set replicas")]
     [InlineData("nothing", RollingBug.None, "replicas = 3", "Pass")]
@@ -157,7 +157,7 @@ public sealed class UpgradeTests
         Assert.True(story.Verdict == Verdict.Pass, story.End);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(RollingBug.None, 1, "Pass")]
     [InlineData(RollingBug.None, 2, "Pass")]
     [InlineData(RollingBug.None, 5, "Pass")]

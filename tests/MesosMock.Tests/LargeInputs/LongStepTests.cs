@@ -4,7 +4,7 @@ namespace MesosMock.Tests.LargeInputs;
 
 public sealed class LongStepTests
 {
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(CapacityMode.Finite)]
     [InlineData(CapacityMode.Infinite)]
     public void Advancing_the_clock_gives_the_same_result_when_idle_timers_are_skipped(

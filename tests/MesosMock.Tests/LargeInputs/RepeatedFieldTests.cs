@@ -36,6 +36,7 @@ public sealed class RepeatedFieldTests
         select $"{call}: {excess}");
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_launch_with_ten_times_the_ports_allocates_at_most_fifteen_times_as_much()
     {
         var call = Find($"{Operations}.launch.task_infos.resources ports");
@@ -49,7 +50,7 @@ public sealed class RepeatedFieldTests
         Assert.Contains(target.Framework.Updates, update => update.State == TaskState.Running);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Operations + " groups", 2_001)]
     [InlineData(Operations + " reserve", 2_001)]
     [InlineData(Operations + ".launch_group.task_group.tasks groups", 2_001)]
@@ -68,7 +69,8 @@ public sealed class RepeatedFieldTests
         Assert.Contains(target.Framework.Updates, update => update.State == TaskState.Running);
     }
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(".launch.task_infos names", "M-O0")]
     [InlineData(".launch_group.task_group.tasks names", "M-O0")]
     [InlineData(".launch.task_infos names", null)]

@@ -10,6 +10,7 @@ public sealed class NextReleaseTests
     private static readonly string Folder = Path.Combine(AppContext.BaseDirectory, "next-release");
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_lists_of_the_next_release_begin_with_the_released_lines()
     {
         foreach (var list in CurrentLists.Names)

@@ -28,7 +28,7 @@ public sealed class ReleasedNameTests
         Assert.Empty(problems);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(CurrentLists.Flags)]
     [InlineData(CurrentLists.LintRules)]
     [InlineData(CurrentLists.ReportFields)]

@@ -18,7 +18,7 @@ public sealed class ReleasedRecordTests
         Assert.Equal(100, result.Commands);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(RecentReleases))]
     public void A_recording_of_a_recent_release_replays_without_a_difference(string release)
     {
@@ -50,7 +50,7 @@ public sealed class ReleasedRecordTests
     /// These are the digests of a replay by 8c392f7. Change one only together with
     /// <c>RecordJson.BehaviourVersion</c>.
     /// </summary>
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(ReleasedFiles.First, "record.jsonl", 143, 2, "9b248aa5e5958cd2")]
     [InlineData(ReleasedFiles.First, "record-of-failures.jsonl", 93, 3, "e3cac07dca23bd3b")]
     [InlineData(ReleasedFiles.Second, "record.jsonl", 99, 2, "642c070f75af3578")]

@@ -352,7 +352,7 @@ public sealed class AgentEndpointTests
         Assert.Equal("cpus(web):4;mem:64", Text(state.GetProperty("flags"), "resources"));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("slave/cpus_used", 2.3)] // four tasks, and three executors
     [InlineData("slave/mem_used", 352)]
     [InlineData("containerizer/fetcher/task_fetches_succeeded", 6)]

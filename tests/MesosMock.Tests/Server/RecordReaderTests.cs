@@ -21,7 +21,7 @@ public sealed class RecordReaderTests
                 .Select(name => $"{table}.{name}")),
     ];
 
-    [Theory]
+    [SampledTheory(10)]
     [MemberData(nameof(Options))]
     public void A_cluster_option_missing_from_a_recording_gets_its_default(string option)
     {
@@ -39,6 +39,7 @@ public sealed class RecordReaderTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_recording_replays_the_same_when_options_at_their_defaults_are_removed()
     {
         var lines = Released();

@@ -135,6 +135,7 @@ public sealed class SchedulerStreamTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_scheduler_event_of_many_megabytes_is_sent_as_one_HTTP_chunk()
     {
         using var stream = StreamTo(_pipe.Writer);

@@ -73,6 +73,7 @@ public sealed class StandInAgentTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Agent_processes_that_have_shut_down_do_not_count_against_the_agent_limit()
     {
         for (var port = 6000; port < 7100; port++)

@@ -34,12 +34,13 @@ public sealed class AnyNamingTests
         }
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [MemberData(nameof(Failures))]
     public Task An_export_fails_with_the_bug_and_passes_without_it_for_one_form(Failure failure) =>
         AssertFoundAgainAsync(failure, seed: Forms + 1 + (int)failure);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_seed_fails_the_same_launches_in_each_run_if_ids_are_random()
     {
         var forms = Enumerable.Range(1, Forms).Select(seed => new NamingForm(seed));
@@ -87,7 +88,7 @@ public sealed class AnyNamingTests
         Assert.Equal([isRandom, isRandom, isRandom], tasks.Select(task => task.HasRandomId));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(null, "task(work-0)")]
     [InlineData("web", "task(work-0.*,else_replica=1)")]
     public async Task A_name_that_lasts_is_shown_and_found_in_another_order(

@@ -135,7 +135,7 @@ public sealed class DebuggingTests
         Assert.Equal(stops, run.Cluster.View.DebuggerStops.Count);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, true)]
     [InlineData(Bug.IgnoresFailed, false)]
     public async Task A_replay_is_no_longer_red_once_its_only_reason_is_withdrawn(

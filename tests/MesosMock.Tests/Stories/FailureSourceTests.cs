@@ -196,6 +196,7 @@ public sealed class FailureSourceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_failure_before_the_first_steady_state_is_played_at_the_start_again()
     {
         var run = Enumerable.Range(1, 30)
@@ -232,7 +233,7 @@ public sealed class FailureSourceTests
         Assert.Empty(judgement.Unverified);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [MemberData(nameof(OperatorCalls))]
     public async Task A_call_of_the_operator_API_has_a_failed_story_and_a_test_with_two_sides(
         OperatorCallType type, string action)

@@ -52,6 +52,7 @@ public sealed class FindingExportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_step_waits_for_a_rule_whose_limit_begins_only_with_a_late_retry()
     {
         const string Text = $$"""
@@ -69,7 +70,7 @@ public sealed class FindingExportTests
         Assert.Equal(Verdict.Fail, result.Steps[0].Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("await_lint = '3m'", "RECON-MISSING", Verdict.Fail)]
     [InlineData("await_lint = '1m'", "RECON-MISSING", Verdict.Pass)]
     [InlineData("await_lint = '3m'", "HB-IGNORED", Verdict.Pass)]

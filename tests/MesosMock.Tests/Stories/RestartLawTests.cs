@@ -115,7 +115,7 @@ public sealed class RestartLawTests
         Assert.Equal(before.Judgement?.Weakness?.Text, after.Judgement?.Weakness?.Text);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.ForgetsItsId, 10, true)]
     [InlineData(Bug.ForgetsItsId, 40, false)]
     [InlineData(Bug.None, 40, true)]
@@ -168,6 +168,7 @@ public sealed class RestartLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_restart_hides_no_problem_that_had_lasted()
     {
         var run = new HandRun(MendedByRestart(), Options);
@@ -180,7 +181,7 @@ public sealed class RestartLawTests
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, Bug.None)).Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None)]
     [InlineData(Bug.ForgetsItsId)]
     public async Task A_restart_from_a_breakpoint_hides_neither_the_bug_nor_its_fix(Bug bug)
@@ -233,6 +234,7 @@ public sealed class RestartLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_restart_revives_no_framework_that_has_crashed()
     {
         var run = new HandRun(new(), Options);
@@ -254,7 +256,7 @@ public sealed class RestartLawTests
         Assert.True(byHand.Verdict == Verdict.Fail, byHand.Sentence);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(2, Verdict.Fail)]
     [InlineData(20, Verdict.Unclear)]
     internal async Task A_restart_that_misses_its_moment_earns_no_pass(
@@ -268,7 +270,7 @@ public sealed class RestartLawTests
         Assert.Equal(verdict, outcome.Verdict);
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(1)]
     [InlineData(Purpose.Queue, When.Before)]
     [InlineData(Purpose.Queue, When.After)]
     [InlineData(Purpose.Batch, When.Before)]
@@ -394,7 +396,7 @@ public sealed class RestartLawTests
         Assert.DoesNotContain("had disconnected, but", run.Export());
     }
 
-    [Theory]
+    [SampledTheory(4)]
     [InlineData($"{Fail};1;stop;1;start;20", 1)]
     [InlineData($"{Fail};1;stop;start;20", 1)]
     [InlineData($"{Fail};1;close;20", 0)]

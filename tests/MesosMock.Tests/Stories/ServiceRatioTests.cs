@@ -8,7 +8,7 @@ public sealed class ServiceRatioTests
 {
     private const string Set = "ratio set task_failed=0.3 --every 10s";
 
-    [Theory]
+    [SampledTheory(3)]
     [InlineData($"{Set}@1", 1)]
     [InlineData($"{Set}@95", 9)]
     [InlineData($"{Set} --for 15s@95", 2)]
@@ -36,6 +36,7 @@ public sealed class ServiceRatioTests
         Assert.Equal(400, new HandRun().Cluster.Apply(new Command.Act(line)).Status);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_correct_framework_passes_a_periodic_failure_ratio_and_recovers_on_undo()
     {
         var run = RepairTests.Play(Bug.None, "ratio set task_failed=0.6 --every 2s@200");

@@ -10,6 +10,7 @@ namespace MesosMock.Tests.Stories;
 public sealed class SharedAgentLawTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_is_red_only_with_the_bug_for_a_few_frameworks() =>
         (await PlayAsync(first: 1, count: 6)).AssertLaw(rightMin: 1);
 
@@ -36,6 +37,7 @@ public sealed class SharedAgentLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_fix_that_spreads_jobs_passes_once_the_placement_is_deleted_as_advised()
     {
         var design = new PlacingDesign(Placing.OneAtATime, Services: 0, Stages: [3]);

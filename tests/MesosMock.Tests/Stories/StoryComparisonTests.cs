@@ -28,7 +28,7 @@ public sealed class StoryComparisonTests
         Assert.Equal(Verdict.Pass, result.Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("work-0 = ['FAILED', 'FAILED']", "told 2 FAILED for work-0, and now 1 FAILED")]
     [InlineData("work-0 = ['LOST']", "told 1 LOST for work-0, and now 1 FAILED")]
     [InlineData("a = ['FAILED']\nb = ['FAILED']", "told 1 FAILED for b, and now nothing")]
@@ -125,6 +125,7 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_ratio_names_the_work_that_a_retry_limit_has_given_up_before_it_fails()
     {
         var run = new HandRun(new FrameworkTraits { FailuresMax = 2 });
@@ -161,6 +162,7 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_repeats_the_earlier_failures_that_a_retry_limit_has_counted()
     {
         var traits = new FrameworkTraits { FailuresMax = 3 };

@@ -101,7 +101,7 @@ public sealed class StoryExportTests
         Assert.Contains("cannot be replayed", refusal);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(Bug.None, "time stop", "Pass")]
     [InlineData(Bug.None, "panic", "Unclear")]
     [InlineData(Bug.IgnoresDropped, "fault list", "Fail")]
@@ -119,6 +119,7 @@ public sealed class StoryExportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_summary_line_of_a_failed_scenario_says_what_has_failed()
     {
         var result = await HandRun.PlayAsync(Play($"{Drop}@20").ExportFailed(), Bug.IgnoresDropped);

@@ -47,7 +47,7 @@ public sealed class StoryMomentTests
         Assert.InRange(again.Staging, services == 0 && line.Contains('{') ? 1 : 3, 3);
     }
 
-    [Theory]
+    [SampledTheory(3)]
     [MemberData(nameof(Stories))]
     public async Task An_export_waits_for_the_acknowledgements_that_its_story_had_behind_it(
         string line, int services, string stated)

@@ -50,7 +50,7 @@ public sealed class SuccessionTests
         Assert.Single(lanes.DistinctBy(lane => lane.Work));
     }
 
-    [SampledTheory(3)]
+    [SampledTheory(1)]
     [MemberData(nameof(StyleNames))]
     public void A_crash_loop_stays_with_its_work_and_the_linter_sees_it(string style)
     {

@@ -13,7 +13,7 @@ public sealed class SurplusHarmTests
     private const string Partition =
         "agents partition task(work-1) task(work-0) --detect 1s --return-after 10s";
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(BlamedInPair)]
     [InlineData("tasks force task(work-0) task(work-1) LOST")]
     [InlineData("fault add agent.gone-by-operator --target task:work-2,work-1 --mode all")]

@@ -55,6 +55,7 @@ public sealed class TimelineHistoryTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_tasks_of_an_agent_that_misses_a_failover_do_not_seem_to_run_on()
     {
         var run = new HandRun(Bug.NeverReconciles);

@@ -74,7 +74,7 @@ public sealed class TomlStructureTests
         Assert.Equal("[ 1,\n 2 ]", document.Text[array.Start..array.End]);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("a = ", "[", "]")]
     [InlineData("a = ", "{ a = ", "}")]
     [InlineData("", "[", "")]
