@@ -30,12 +30,14 @@ public sealed class BindingTests
     public async Task Each_released_language_binding_passes_its_test_cases_with_the_current_mock()
     {
         using var copies = new TemporaryFolder();
+        HashSet<string> played = [];
         foreach (var commit in ReleasedFiles.With("bindings/"))
         {
             var release = ReleasedFiles.Copy(commit, copies.Path);
-            await AssertPassAsync(Binding.All
-                .Select(binding => binding.ReleasedIn(release))
-                .Select(binding => FindProblemsAsync(binding, ChooseCases(binding, ""))));
+            await AssertPassAsync(
+                from binding in Binding.All
+                let released = binding.ReleasedIn(release)
+                select FindProblemsAsync(released, ChooseCases(released, "", played)));
         }
     }
 
@@ -46,6 +48,7 @@ public sealed class BindingTests
     public async Task Binding_tests_of_earlier_releases_pass_with_the_current_binding_packages()
     {
         using var copies = new TemporaryFolder();
+        HashSet<string> played = [];
         foreach (var commit in ReleasedFiles.With("bindings/"))
         {
             var release = ReleasedFiles.Copy(commit, copies.Path);
@@ -53,7 +56,7 @@ public sealed class BindingTests
                 from binding in Binding.All
                 where binding.Name != "java"
                 let earlier = binding.WithTestsOf(release)
-                let cases = ChooseCases(earlier, "tests").Where(one => !one.RunsSample)
+                let cases = ChooseCases(earlier, "tests", played).Where(one => !one.RunsSample)
                 select FindProblemsAsync(earlier, [.. cases]));
         }
     }
@@ -63,41 +66,47 @@ public sealed class BindingTests
         JsonSerializerOptions.Web)!; // it is a list
 
     /// <summary>
-    /// Chooses a released binding's test cases, skipping those that the current binding runs with
-    /// identical files. One short case stays, so that the installation is always tested. Beside
-    /// the manual's first test, which passes and fails, only Python plays cases with a sample.
+    /// Chooses a released binding's test cases, skipping those that the current binding or an
+    /// earlier release runs with identical files. One short case stays, so that the installation is
+    /// always tested. Beside the manual's first test, which passes and fails, only Python plays
+    /// cases with a sample.
     /// </summary>
     /// <param name="released">The binding, whose root is the folder of a release.</param>
     /// <param name="part">The binding's folder that comes from the release; empty for all.</param>
-    private static BindingCase[] ChooseCases(Binding released, string part)
+    /// <param name="played">The cases so far, each with its files; gains the chosen ones.</param>
+    private static BindingCase[] ChooseCases(Binding released, string part, HashSet<string> played)
     {
+        var files = ListFiles(released, part);
+        var sample = Path.Combine("samples", released.Sample);
+        played.UnionWith(Cases.Select(one => Identify(one, Checkout.Root)));
+
         var cases = Array.FindAll(
             CasesIn(released.Root),
             one => released.Name == "python" || one.Steps is null || !one.RunsSample);
-        if (!IsUnchanged(released, part))
-        {
-            return cases;
-        }
-
-        var played = Cases.Select(one => JsonSerializer.Serialize(one));
-        var changed = cases.ExceptBy(played, one => JsonSerializer.Serialize(one));
+        var unplayed = cases.Where(one => played.Add(Identify(one, released.Root)));
         var shortCase = cases.First(one => !one.RunsSample && !one.Except.Contains(released.Name));
-        return [.. changed.Union([shortCase])];
+        return [.. unplayed.Union([shortCase])];
+
+        string Identify(BindingCase one, string root)
+        {
+            var checksums =
+                from file in one.RunsSample ? files.Append(sample) : files
+                let path = Path.Combine(root, file)
+                select File.Exists(path) ? $"{file} {ReleasedFiles.ChecksumOf(path)}" : "";
+            return string.Join('\n', checksums.Append(JsonSerializer.Serialize(one)));
+        }
     }
 
-    private static bool IsUnchanged(Binding released, string part)
+    /// <summary>The files that each case of a binding needs, relative to its root.</summary>
+    private static string[] ListFiles(Binding released, string part)
     {
         var folder = Path.Combine(released.Root, "bindings");
         var shared = Directory.GetFiles(folder)
             .Where(file => Path.GetFileName(file) != "cases.json");
         var own = Directory.GetFiles(
             Path.Combine(folder, released.Name, part), "*", SearchOption.AllDirectories);
-        var sample = Path.Combine(released.Root, "samples", released.Sample);
-        return shared.Concat(own).Append(sample).All(file =>
-        {
-            var today = Path.Combine(Checkout.Root, Path.GetRelativePath(released.Root, file));
-            return File.Exists(today) && File.ReadAllText(today) == File.ReadAllText(file);
-        });
+        var files = shared.Concat(own).Select(file => Path.GetRelativePath(released.Root, file));
+        return [.. files.Order(StringComparer.Ordinal)];
     }
 
     private static async Task AssertPassAsync(IEnumerable<Task<string?[]>> runs)
