@@ -20,4 +20,7 @@ public sealed class ControlException : Exception
     /// <summary>Valid names that resemble the mistyped name in the refused request; often
     /// empty.</summary>
     public IReadOnlyList<string> Nearest { get; }
+
+    /// <summary>The message in the console's words; null if the mock has sent none.</summary>
+    internal string? ShownMessage { get; init; }
 }

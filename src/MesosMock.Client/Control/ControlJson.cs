@@ -58,7 +58,10 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
     public ControlException? Refusal => (Denial, Error) switch
     {
         ({ } denial, _) => new(Status, denial, nearest: []),
-        (_, { Error: { } message } error) => new(Status, message, error.Nearest ?? []),
+        (_, { Error: { } message } error) => new(Status, message, error.Nearest ?? [])
+        {
+            ShownMessage = error.ShownError,
+        },
         _ => null,
     };
 
@@ -97,10 +100,15 @@ internal sealed record MockConnection(
 }
 
 internal sealed record ControlError(
-    string? Error, IReadOnlyList<string>? Nearest, string? ControlUrl);
+    string? Error, IReadOnlyList<string>? Nearest, string? ControlUrl, string? ShownError);
 
 /// <summary>The answer of <c>/check</c>: one item for each action line.</summary>
 /// <param name="Reasons">Why the line would be refused; null if it would not.</param>
 /// <param name="Forecasts">What each line would do; an older mock sends no list.</param>
+/// <param name="ShownReasons">The reasons in the console's words; null from an older mock.</param>
+/// <param name="ShownForecasts">The same for the forecasts.</param>
 internal sealed record LineChecks(
-    IReadOnlyList<string?> Reasons, IReadOnlyList<string?>? Forecasts);
+    IReadOnlyList<string?> Reasons,
+    IReadOnlyList<string?>? Forecasts,
+    IReadOnlyList<string?>? ShownReasons,
+    IReadOnlyList<string?>? ShownForecasts);

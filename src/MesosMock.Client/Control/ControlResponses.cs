@@ -25,15 +25,9 @@ public sealed record ActionReport
     /// <value>Null for no such reason.</value>
     public string? Warning { get; init; }
 
-    /// <summary>The effect in the console's words; null if it has those.</summary>
+    /// <summary>The effect in the console's words; null from an older mock.</summary>
     [JsonInclude]
     internal string? ShownEffect { get; init; }
-
-    /// <summary>The effect without the number of its fault rule, if the console shows it so; else
-    /// null, and from an older mock.</summary>
-    [JsonInclude]
-    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    internal string? UnnumberedEffect { get; init; }
 
     /// <summary>The targets that the action affected, in a defined order.</summary>
     public IReadOnlyList<ActionTarget> Touched { get; init; } = [];

@@ -211,7 +211,7 @@ internal sealed class ConsoleApp
                 ShowResult(result);
                 break;
             case ReplyContent.Refusal { Reason: var refusal }:
-                Context.Refuse(refusal.Message);
+                Context.Refuse(refusal.ShownMessage);
                 break;
             default:
                 Context.Refuse(reply.Body);
@@ -328,15 +328,9 @@ internal sealed class ConsoleApp
             _lastUndoable = result.UndoAction is null ? null : (result.Sequence, name);
         }
 
-        var effect = result.ShownEffect ?? ShortenEffect(result, parsed);
-        var echo = EchoOf(result with { Effect = effect }, noun);
+        var echo = EchoOf(result, noun);
         Context.Show(Context.Heal.OnResult(echo, isHeal: parsed?.Action is HealAllAction));
     }
-
-    private static string ShortenEffect(ActionResult result, ParsedAction? parsed) =>
-        parsed is { HidesRuleNumber: true }
-            ? result.UnnumberedEffect ?? OlderMockText.RemoveRuleNumber(result.Effect)
-            : result.Effect;
 
     private LastAction EchoOf(ActionResult result, string? noun)
     {
@@ -344,7 +338,7 @@ internal sealed class ConsoleApp
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
         var effect = result.Warning is { } warning
             ? $"{ThemeMarks.Changing} {ShortId.Words(warning)}"
-            : $"✓ {remark}{ShortId.Words(Context.WithLabels(result.Effect))}";
+            : $"✓ {remark}{ShortId.Words(result.ShownEffect)}";
         var echo = new LastAction(effect, Undo: "", IsRefused: false)
         {
             IsOfTime = noun == "time",

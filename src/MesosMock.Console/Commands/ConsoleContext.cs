@@ -203,12 +203,9 @@ internal sealed class ConsoleContext(TimeProvider time)
     public void Refuse(string reason)
     {
         Heal.OnRefusal();
-        var effect = $"{ThemeMarks.Failed} {RefusalText.Of(WithLabels(reason))}";
+        var effect = $"{ThemeMarks.Failed} {ShortId.Words(reason)}";
         Show(new LastAction(effect, Undo: "", IsRefused: true));
     }
-
-    /// <inheritdoc cref="ViewLabels.In"/>
-    public string WithLabels(string answer) => FindLabels()?.In(answer) ?? answer;
 
     /// <inheritdoc cref="ViewLabels.Of"/>
     public TaskLabel[] LabelsOf(IReadOnlyList<string> tasks) =>
@@ -443,7 +440,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
 
         void ShowEffect(IReadOnlyList<string?> effects) =>
-            question.Effect = ShortId.Words(WithLabels(effects[0] ?? ""));
+            question.Effect = ShortId.Words(effects[0] ?? "");
     }
 
     private Question CreateFinalQuestion(
@@ -483,19 +480,19 @@ internal sealed class ConsoleContext(TimeProvider time)
     private static bool IsFinal(string line) =>
         ActionCatalogue.Read(line, out _) is { Danger: Danger.Final };
 
-    private void SetReasons(Choice[] choices, IReadOnlyList<string?> reasons)
+    private static void SetReasons(Choice[] choices, IReadOnlyList<string?> reasons)
     {
         foreach (var (choice, reason) in choices.Zip(reasons))
         {
-            choice.Reason = ShortNames.Of(WithLabels(reason ?? ""));
+            choice.Reason = ShortNames.Of(reason ?? "");
         }
     }
 
-    private void SetEffects(MenuEntry[] entries, IReadOnlyList<string?> effects)
+    private static void SetEffects(MenuEntry[] entries, IReadOnlyList<string?> effects)
     {
         foreach (var (entry, effect) in entries.Zip(effects))
         {
-            entry.Effect = ShortId.Words(WithLabels(effect ?? ""));
+            entry.Effect = ShortId.Words(effect ?? "");
         }
     }
 }

@@ -1,13 +1,19 @@
 using System.Text.Json;
-using MesosMock.Client.Control;
 using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
 
 /// <summary>Converts the control API's responses to the form that a local cluster
 /// returns.</summary>
-internal sealed class RemoteActions(ControlClient control, RemoteAddress address)
+/// <param name="control">The mock.</param>
+/// <param name="address">Its address, for messages.</param>
+/// <param name="findView">The newest snapshot, which has the labels for an older mock's answers;
+/// null before the first.</param>
+internal sealed class RemoteActions(
+    ControlClient control, RemoteAddress address, Func<ClusterView?> findView)
 {
+    private ViewLabels? _labels;
+
     public IReadOnlyList<string> Known { get; set; } = [];
 
     /// <summary>Runs an action line on the remote mock. If the mock does not answer, the action
@@ -33,8 +39,8 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
                 report.UndoAction)
             {
                 Warning = report.Warning,
-                ShownEffect = report.ShownEffect,
-                UnnumberedEffect = report.UnnumberedEffect,
+                ShownEffect = report.ShownEffect
+                    ?? OlderMockText.ShowEffect(report.Action, report.Effect, FindLabel),
             };
             return new(200, result.Effect, new ReplyContent.Action(result));
         }
@@ -44,7 +50,7 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
         }
     }
 
-    public async Task<LineChecks> CheckAsync(
+    public async Task<ShownChecks> CheckAsync(
         IReadOnlyList<string> lines, CancellationToken cancellation)
     {
         try
@@ -56,11 +62,14 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
                 throw new JsonException("no reasons");
             }
 
-            return checks;
+            var forecasts = checks.Forecasts ?? new string?[lines.Count];
+            return new(
+                checks.ShownReasons ?? Reword(checks.Reasons, OlderMockText.ShowRefusal),
+                checks.ShownForecasts ?? Reword(forecasts, OlderMockText.PutLabels));
         }
         catch (Exception error) when (RefusalOf(error, cancellation) is { } refusal)
         {
-            return new([.. lines.Select(_ => refusal.Message)], Forecasts: null);
+            return new([.. lines.Select(_ => refusal.ShownMessage)], new string?[lines.Count]);
         }
     }
 
@@ -89,7 +98,11 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
     {
         if (error is ControlException refused)
         {
-            return new ActionRefusal(refused.Status, refused.Message, refused.Nearest);
+            return new ActionRefusal(refused.Status, refused.Message, refused.Nearest)
+            {
+                ShownMessage =
+                    refused.ShownMessage ?? OlderMockText.ShowRefusal(refused.Message, FindLabel),
+            };
         }
 
         var isConnectionError = error
@@ -102,7 +115,25 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
         return null;
     }
 
+    private string?[] Reword(
+        IReadOnlyList<string?> texts, Func<string, Func<string, TaskLabel>, string> reword) =>
+        [.. texts.Select(text => text is null ? null : reword(text, FindLabel))];
+
+    private TaskLabel FindLabel(string task)
+    {
+        if (findView() is { } view && _labels?.View != view)
+        {
+            _labels = new(view);
+        }
+
+        return _labels?.Of([task])[0] ?? new TaskLabel(task);
+    }
+
     /// <summary>An older mock knows <c>heal</c> by another name.</summary>
     private string Spell(string line) =>
         line == HealAllAction.Name && !Known.Contains(line) ? HealAllAction.ReleasedName : line;
 }
+
+/// <summary>The reason and the forecast of each checked line, in the screen's words.</summary>
+internal sealed record ShownChecks(
+    IReadOnlyList<string?> Reasons, IReadOnlyList<string?> Forecasts);

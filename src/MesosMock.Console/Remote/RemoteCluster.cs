@@ -55,7 +55,7 @@ internal sealed class RemoteCluster
         };
         _address = new(url);
         _time = time;
-        _actions = new(_calls, _address);
+        _actions = new(_calls, _address, () => Newest);
         _checks = new(_calls, _address, PostRequest);
     }
 
@@ -101,9 +101,7 @@ internal sealed class RemoteCluster
         Post(() => _actions.CheckAsync(lines, _stop.Token), checks => take(checks.Reasons));
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(
-            () => _actions.CheckAsync(lines, _stop.Token),
-            checks => take(checks.Forecasts ?? new string?[lines.Count]));
+        Post(() => _actions.CheckAsync(lines, _stop.Token), checks => take(checks.Forecasts));
 
     public void Act(string line, Action<CallReply> take) =>
         Post(() => _actions.ActAsync(line, _stop.Token), take);

@@ -86,7 +86,8 @@ internal sealed class ActionHandlers(EndpointServices services)
             ReplyContent.Action { Result: var result } =>
                 ControlAnswer.Create(json => Write(result, json), reply.Status),
             ReplyContent.Refusal { Reason: var refusal } =>
-                ControlAnswer.Refuse(refusal.Status, refusal.Message, refusal.Nearest),
+                ControlAnswer.Refuse(
+                    refusal.Status, refusal.Message, refusal.Nearest, refusal.ShownMessage),
             _ => ControlAnswer.Refuse(reply.Status, reply.Body),
         };
     }
@@ -105,8 +106,10 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
-        var reasons = await services.Loop.ReadAsync(cluster => cluster.FindRefusals(given));
-        var forecasts = await services.Loop.ReadAsync(cluster => cluster.Forecast(given));
+        var (reasons, forecasts, shownForecasts) = await services.Loop.ReadAsync(cluster => (
+            cluster.FindRefusals(given),
+            cluster.Forecast(given, ActionWords.Recorded),
+            cluster.Forecast(given, ActionWords.Shown)));
         var refusals = given
             .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)
             .ToList();
@@ -115,6 +118,8 @@ internal sealed class ActionHandlers(EndpointServices services)
             json.WriteStrings("reasons", refusals.Select(refusal => refusal?.Message));
             WriteStatuses(refusals, json);
             json.WriteStrings("forecasts", forecasts);
+            json.WriteStrings("shown_reasons", refusals.Select(refusal => refusal?.ShownMessage));
+            json.WriteStrings("shown_forecasts", shownForecasts);
         });
     }
 
@@ -210,14 +215,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             json.WriteString("warning"u8, warning);
         }
 
-        if (result.ShownEffect is { } shown)
-        {
-            json.WriteString("shown_effect"u8, shown);
-        }
-        else if (result.UnnumberedEffect is { } unnumbered)
-        {
-            json.WriteString("unnumbered_effect"u8, unnumbered);
-        }
+        json.WriteString("shown_effect"u8, result.ShownEffect);
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)

@@ -23,7 +23,7 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
     }
 
     public static ControlAnswer Refuse(
-        int status, string error, IReadOnlyList<string>? nearest = null)
+        int status, string error, IReadOnlyList<string>? nearest = null, string? shown = null)
     {
         return Create(WriteMembers, status);
 
@@ -31,6 +31,10 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
         {
             json.WriteString("error"u8, error);
             json.WriteStrings("nearest", nearest ?? []);
+            if (shown is not null)
+            {
+                json.WriteString("shown_error"u8, shown);
+            }
         }
     }
 

@@ -16,10 +16,10 @@ internal sealed class ClusterConsole(ClusterLoop loop)
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.Check(lines)), take);
+        Post(() => loop.ReadAsync(cluster => cluster.Check(lines, ActionWords.Shown)), take);
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines)), take);
+        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines, ActionWords.Shown)), take);
 
     public void Act(string line, Action<CallReply> take) => Apply(new Command.Act(line), take);
 

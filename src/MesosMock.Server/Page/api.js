@@ -49,7 +49,8 @@ async function call(path, request) {
   if (status === 401) takesCredentials = response.headers.get("WWW-Authenticate") === "xBasic";
   try {
     const body = JSON.parse(text);
-    return response.ok ? { status, body } : { status, error: body.error ?? `HTTP ${status}` };
+    if (response.ok) return { status, body };
+    return { status, error: body.shown_error ?? body.error ?? `HTTP ${status}` };
   } catch {
     // Refusals of the master and of proxies are no JSON.
     return { status, error: text.slice(0, 400) || `HTTP ${status}` };

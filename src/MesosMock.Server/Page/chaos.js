@@ -149,7 +149,7 @@ async function act(line, warning = "", noTargetText = undefined) {
     if (!await mayRun(line, warning, noTargetText)) return false;
     const { status, body, error } = await call("actions", { action: line });
     if (body) {
-      showResult("good", body.action, `Done: ${body.shown_effect ?? body.effect}`);
+      showResult("good", body.action, `Done: ${body.shown_effect}`);
     } else if (status === 0) {
       showResult("warn", line, `${error} The action may have run.`);
     } else {
@@ -172,21 +172,22 @@ async function mayRun(line, warning, noTargetText) {
   if (catalogue.length > 0 && !isFinal && !warning) return true;
 
   const { body, error } = await call("check", { lines: [line] });
-  const refusal = error ?? body.reasons[0];
+  const refusal = error ?? body.shown_reasons[0];
   if (refusal) {
     const hasNoTarget = body?.statuses[0] === 404;
     showRefusal(line, refusal, hasNoTarget ? noTargetText : undefined);
     return false;
   }
 
-  const forecast = body.forecasts[0] ? `This ${body.forecasts[0]}.` : action?.help;
+  const [shown] = body.shown_forecasts;
+  const forecast = shown ? `This ${shown}.` : action?.help;
   return ask(line, [warning, forecast].filter(Boolean).join(" "));
 }
 
 function ask(line, text) {
   const dialog = byId("ask");
   setText(byId("ask-line"), shorten(line));
-  setText(byId("ask-text"), shorten(withLabels(text)));
+  setText(byId("ask-text"), shorten(text));
   dialog.returnValue = "";
   dialog.showModal();
   return new Promise(resolve => {
@@ -218,20 +219,12 @@ function forgetActions() {
   if (shownLine !== RESET) clearResult();
 }
 
-/** Puts labels in place of the ids of listed tasks in the answer to an action. */
-function withLabels(answer) {
-  return answer.replace(/(?<=\btask )[^\s,;]+/g, id => {
-    const tasks = latest?.tasks.items.filter(task => task.id === id) ?? [];
-    return tasks.length === 1 ? tasks[0].label : id;
-  });
-}
-
 function showResult(tone, line, text) {
   clearTimeout(resultTimer);
   shownLine = line;
   setClass(byId("result"), tone);
   setText(byId("result-line"), shorten(line));
-  setText(byId("result-text"), shorten(withLabels(text)));
+  setText(byId("result-text"), shorten(text));
   byId("result").scrollIntoView({ block: "nearest" });
 }
 

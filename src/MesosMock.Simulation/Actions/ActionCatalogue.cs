@@ -123,6 +123,13 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// catalogue must set it.</summary>
     internal ActionRole Role { get; init; }
 
+    /// <summary><see cref="WhyNoUndo"/> in the screen's words.</summary>
+    internal string? ShownWhyNoUndo
+    {
+        get => field ?? WhyNoUndo;
+        init;
+    }
+
     /// <summary>Whether the action can take all tasks of its agents at once.</summary>
     internal bool FailsAgents
     {
@@ -224,7 +231,7 @@ internal abstract class ClusterAction
     /// What the action would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>;
     /// null if that is uncertain, or it would be refused. Changes nothing and makes no random draw.
     /// </summary>
-    public virtual string? ForecastOf(ActionContext context) => null;
+    public virtual string? ForecastOf(ActionContext context, ActionWords words) => null;
 
     public static ActionParameter Required(string name, ParameterType type, string help) =>
         new(name, type, help) { IsPositional = true, IsRequired = true };
@@ -241,7 +248,7 @@ internal sealed class PlainAction(ActionInfo info) : ClusterAction
     public required Func<ActionContext, ActionOutcome> Act { get; init; }
 
     public override ActionRefusal? WhyNot(ActionContext context) =>
-        ActionRefusal.FromReason(Refuse(context));
+        ActionRefusal.FromReason(words => Refuse(context.With(words)));
 
     public override ActionOutcome Run(ActionContext context) => Act(context);
 }
@@ -320,6 +327,7 @@ internal abstract class TargetedAction<T>(
         }
 
         var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
+        var shown = Counts.Of(targets, ShownNameOf, SelectorParser.WordOf(Kind));
         var effect = ActOnAll is null ? ActOnEach(targets, context) : ActOnAll(targets, context);
         var skipped = found.Count - eligible.Length;
         if (skipped > 0)
@@ -329,10 +337,8 @@ internal abstract class TargetedAction<T>(
 
         return ActionOutcome.Done(Heals ? $"{subject} healed{effect}" : $"{subject} {effect}") with
         {
-            ShownEffect = Heals ? $"{subject}: failures undone{effect}" : null,
-            LabelledEffect = targets is [ClusterTask] && facts.Tasks is [var task]
-                ? $"task {task.Label.Text} {effect}"
-                : null,
+            ShownEffect = Heals ? $"{shown}: failures undone{effect}" : $"{shown} {effect}",
+            IsShownBriefly = Heals,
             Facts = facts,
             Touched = [.. targets.Select(target => new TouchedTarget(Kind, idOf(target)))],
             UndoAction = UndoneBy(context) is { } undo
@@ -350,15 +356,19 @@ internal abstract class TargetedAction<T>(
         }
 
         var appliesToAny = found.Any(target => Refuse(target, context) is null);
-        return appliesToAny ? null : ActionRefusal.FromReason(Refuse(found[0], context));
+        return appliesToAny
+            ? null
+            : ActionRefusal.FromReason(words => Refuse(found[0], context.With(words)));
     }
 
-    public sealed override string? ForecastOf(ActionContext context)
+    public sealed override string? ForecastOf(ActionContext context, ActionWords words)
     {
         var found = context.FindTargets<T>(Kind).Found;
         var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
         var areTargetsCertain = eligible.Length > 0 && context.Line.Mode.TakesAll(eligible.Length);
-        return areTargetsCertain && CanForecast(eligible) ? Forecast(eligible, context) : null;
+        return areTargetsCertain && CanForecast(eligible)
+            ? Forecast(eligible, context.With(words))
+            : null;
     }
 
     /// <summary>Collects the facts about the targets, before the action changes them.</summary>
@@ -368,6 +378,9 @@ internal abstract class TargetedAction<T>(
     protected virtual ActionFacts Identify(
         ActionFacts facts, IReadOnlyList<T> targets, ActionContext context) =>
         facts.WithTargets(targets, context.Simulator);
+
+    /// <summary>The name that screens have for this target.</summary>
+    protected virtual string ShownNameOf(T target) => nameOf(target);
 
     /// <summary>The name that selects this target in an action line.</summary>
     protected virtual string SelectorNameOf(T target) => nameOf(target);

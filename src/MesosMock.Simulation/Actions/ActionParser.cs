@@ -451,7 +451,7 @@ internal sealed record ParsedAction(
     public bool EndsTasksOfAgents => EndsTasks && Selectors.Any(selector =>
         selector.Kind == TargetKind.Agent || selector.Fields.Any(one => IsOfAgent(one.Field)));
 
-    /// <summary>Whether the console leaves out the number of the line's fault rule. Only a user who
+    /// <summary>Whether screens leave out the number of the line's fault rule. Only a user who
     /// has typed a whole rule may want to type its number next.</summary>
     public bool HidesRuleNumber => Action is FaultShortcut or FaultAction;
 

@@ -23,13 +23,13 @@ public sealed record ActionResult(
     /// of the effect, of which record files have a digest.</summary>
     internal string? Warning { get; init; }
 
-    /// <summary>The effect in the screen's words; null if it has those. The effect itself keeps its
-    /// released words, since record files have a digest of it.</summary>
-    internal string? ShownEffect { get; init; }
-
-    /// <summary>The effect without the number of its fault rule; null unless
-    /// <see cref="ParsedAction.HidesRuleNumber"/>, and from an older mock.</summary>
-    internal string? UnnumberedEffect { get; init; }
+    /// <summary>The effect in the screen's words. The effect itself keeps its released words, since
+    /// record files have a digest of it.</summary>
+    internal string ShownEffect
+    {
+        get => field ?? Effect;
+        init;
+    }
 }
 
 /// <summary>The outcome of an action: it was done, or it was refused.</summary>
@@ -43,14 +43,15 @@ internal sealed record ActionOutcome
     public string? Warning { get; init; }
 
     /// <inheritdoc cref="ActionResult.ShownEffect"/>
-    public string? ShownEffect { get; init; }
+    public string ShownEffect
+    {
+        get => field ?? Effect;
+        init;
+    }
 
-    /// <summary>The effect without the number of its fault rule; null for no such rule.</summary>
-    public string? UnnumberedEffect { get; init; }
-
-    /// <summary>The effect with the label of its one task in place of the id; null if it does not
-    /// name the one task of <see cref="Facts"/>.</summary>
-    public string? LabelledEffect { get; init; }
+    /// <summary>Whether the shown effect only sums up. Then it gets no remarks, and an undo does
+    /// not repeat it after its own title.</summary>
+    public bool IsShownBriefly { get; init; }
 
     public ActionFacts Facts { get; init; } = ActionFacts.None;
 
@@ -68,6 +69,12 @@ internal sealed record ActionOutcome
 
     public static ActionOutcome Done(string effect) => new() { Effect = effect };
 
+    public static ActionOutcome Done(Func<ActionWords, string> describe) => new()
+    {
+        Effect = describe(ActionWords.Recorded),
+        ShownEffect = describe(ActionWords.Shown),
+    };
+
     public static ActionOutcome Unchanged(string effect) =>
         Done(effect) with { Facts = new() { ChangesNothing = true } };
 
@@ -77,8 +84,7 @@ internal sealed record ActionOutcome
     public ActionOutcome WithRemark(string remark) => this with
     {
         Effect = $"{Effect}; {remark}",
-        UnnumberedEffect = UnnumberedEffect is null ? null : $"{UnnumberedEffect}; {remark}",
-        LabelledEffect = LabelledEffect is null ? null : $"{LabelledEffect}; {remark}",
+        ShownEffect = IsShownBriefly ? ShownEffect : $"{ShownEffect}; {remark}",
     };
 }
 

@@ -29,7 +29,7 @@ internal sealed class ActionRunner(Simulator simulator)
             : ActionFormatter.Of(parsed);
         simulator.Observers.OnAction(parsed.Action.Info);
         var sequence = simulator.Journal.Act(line);
-        var outcome = Execute(parsed, sequence);
+        var outcome = Execute(parsed, sequence, parsed.HidesRuleNumber);
         if (outcome.Refusal is { } refusal)
         {
             simulator.Note(
@@ -44,7 +44,6 @@ internal sealed class ActionRunner(Simulator simulator)
             Facts = outcome.Facts,
             Warning = outcome.Warning,
             ShownEffect = outcome.ShownEffect,
-            UnnumberedEffect = parsed.HidesRuleNumber ? outcome.UnnumberedEffect : null,
         };
         if (parsed.Action.Info is { IsQuestion: false, Role: not ActionRole.Expectation })
         {
@@ -55,7 +54,8 @@ internal sealed class ActionRunner(Simulator simulator)
             });
         }
 
-        var labelled = outcome.LabelledEffect ?? outcome.Effect;
+        // The timeline lists the journal, so it has the recorded words, apart from a task's label.
+        var labelled = parsed.Action is TaskAction ? outcome.ShownEffect : outcome.Effect;
         simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts)
         {
             LabelledText = result.Facts.Tasks is [_] ? labelled : null,
@@ -73,14 +73,14 @@ internal sealed class ActionRunner(Simulator simulator)
 
     /// <summary>Predicts what each action line would do now; null where that is
     /// uncertain.</summary>
-    public IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines) =>
-        Ask(lines, static (action, context) => action.ForecastOf(context));
+    public IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines, ActionWords words) =>
+        Ask(lines, (action, context) => action.ForecastOf(context, words));
 
     /// <summary>Runs an action line as a part of another action.</summary>
-    public ActionOutcome Run(string line, long sequence)
+    public ActionOutcome Run(string line, long sequence, bool hidesRuleNumber = false)
     {
         var refusal = ActionLineParser.Parse(line, out var parsed);
-        return refusal ?? Execute(parsed!, sequence); // not refused, so parsed
+        return refusal ?? Execute(parsed!, sequence, hidesRuleNumber); // not refused, so parsed
     }
 
     private T?[] Ask<T>(IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, T?> ask)
@@ -101,14 +101,18 @@ internal sealed class ActionRunner(Simulator simulator)
         return answers;
     }
 
-    private ActionOutcome Execute(ParsedAction parsed, long sequence)
+    private ActionOutcome Execute(ParsedAction parsed, long sequence, bool hidesRuleNumber)
     {
         // Refused actions do not advance the counter that seeds random draws, since refusals depend
         // on the framework's timing.
         var name = parsed.Action.Info.Name;
         var count = _successes.GetValueOrDefault(name);
         var drawKey = (long)DeterministicRandom.Subject(name) ^ count;
-        var context = new ActionContext(simulator, parsed, sequence, []) { Occurrence = drawKey };
+        var context = new ActionContext(simulator, parsed, sequence, [])
+        {
+            Occurrence = drawKey,
+            HidesRuleNumber = hidesRuleNumber,
+        };
         var ignored = parsed.Action.Info.DescribeIgnored(context);
         var outcome = parsed.Action.WhyNot(context) ?? parsed.Action.Run(context);
         if (outcome.Refusal is not null)
@@ -152,6 +156,24 @@ internal sealed class ActionContext(
     /// number would not do, since every call of a framework changes that number.
     /// </summary>
     public long Occurrence { get; init; }
+
+    /// <summary>As <see cref="ParsedAction.HidesRuleNumber"/> of the line that the user has sent,
+    /// of which this one may be a part.</summary>
+    public bool HidesRuleNumber { get; init; }
+
+    /// <summary>The words for a refusal or a forecast.</summary>
+    public ActionWords Words { get; private init; } = ActionWords.Recorded;
+
+    /// <summary>The same context with other words.</summary>
+    public ActionContext With(ActionWords words) => new(simulator, line, sequence, cache)
+    {
+        Occurrence = Occurrence,
+        HidesRuleNumber = HidesRuleNumber,
+        Words = words,
+    };
+
+    /// <summary>Names a fault rule in a shown effect.</summary>
+    public string ShowRule(int number) => HidesRuleNumber ? "fault" : $"fault {number}";
 
     /// <summary>Finds the targets of the line's selectors, or why there are none.</summary>
     public (IReadOnlyList<T> Found, ActionRefusal? Refusal) FindTargets<T>(TargetKind kind)

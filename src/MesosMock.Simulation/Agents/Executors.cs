@@ -248,34 +248,6 @@ internal sealed class Executors(Simulator simulator)
         }
     }
 
-    /// <summary>
-    /// Why a task's executor cannot send its framework a message now; null if it can.
-    /// </summary>
-    public static string? WhyNoMessage(ClusterTask task)
-    {
-        if (task.Executor is not { IsDefault: false } executor)
-        {
-            return $"task {task.Id.Value} has an executor of Mesos, which sends no messages";
-        }
-
-        if (!executor.HadTask || executor.IsClosed)
-        {
-            return $"executor {executor.Id.Value} does not run";
-        }
-
-        if (!task.Agent.IsReachable)
-        {
-            return $"the agent of task {task.Id.Value} is away";
-        }
-
-        if (!task.Framework.IsConnected)
-        {
-            return $"framework {task.Framework.Info.Name} is not connected, so it would be lost";
-        }
-
-        return null;
-    }
-
     /// <summary>Sends the framework message, if any, that an emulated custom executor is set to
     /// send before this status update.</summary>
     public void SendPlannedMessage(ClusterTask task, TaskStatusInfo status)

@@ -10,6 +10,14 @@ namespace MesosMock.Simulation.Actions;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
 {
+    /// <summary>The message in the screen's words. It is not public, since the digests in record
+    /// files cover the public members.</summary>
+    internal string ShownMessage
+    {
+        get => field ?? Message;
+        init;
+    }
+
     /// <summary>Refuses an action because its action line is invalid.</summary>
     public static ActionRefusal Bad(string message, IReadOnlyList<string>? nearest = null) =>
         new(400, message, nearest ?? []);
@@ -32,4 +40,16 @@ public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<str
     /// reason.</summary>
     internal static ActionRefusal? FromReason(string? reason) =>
         reason is null ? null : Impossible(reason);
+
+    /// <inheritdoc cref="FromReason(string?)"/>
+    /// <param name="findReason">Called with each set of words, so it must change nothing.</param>
+    internal static ActionRefusal? FromReason(Func<ActionWords, string?> findReason) =>
+        findReason(ActionWords.Recorded) is { } reason
+            ? Impossible(reason) with { ShownMessage = findReason(ActionWords.Shown) ?? reason }
+            : null;
+
+    /// <summary>Refuses an action as not possible now, with a sentence around this message.
+    /// </summary>
+    internal ActionRefusal Within(Func<string, string> surround) =>
+        Impossible(surround(Message)) with { ShownMessage = surround(ShownMessage) };
 }

@@ -53,7 +53,7 @@ public sealed class ControlApiTests
         var (_, body) = await master.Control.ActAsync("fault disarm 1");
 
         Assert.Equal("fault 1 disarmed", Text(body, "effect"));
-        Assert.Equal("fault disarmed", Text(body, "unnumbered_effect"));
+        Assert.Equal("fault disarmed", Text(body, "shown_effect"));
     }
 
     [Theory]

@@ -76,6 +76,22 @@ public sealed class RemoteCheckTests
         Assert.Equal("long", Assert.Single(remote.Runs).Summary);
     }
 
+    [Theory]
+    [InlineData("", "agent S0 is killed already")]
+    [InlineData(""", "shown_reasons": ["it is away"]""", "it is away")]
+    public async Task Only_the_reason_of_an_older_mock_is_reworded(string member, string shown)
+    {
+        using var mock = new OlderMock(
+            HttpStatusCode.OK, $$"""{"reasons": ["agent S0 is dead already"]{{member}}}""");
+        using var client = new ControlClient(new("http://mock"), mock);
+        var remote = new RemoteActions(client, new(new("http://mock")), () => null);
+
+        var checks = await remote.CheckAsync(["agents kill S0"], CancellationToken.None);
+
+        Assert.Equal([shown], checks.Reasons);
+        Assert.Equal([null], checks.Forecasts);
+    }
+
     [Fact]
     public async Task Only_one_grading_check_runs_at_a_time_across_all_consoles()
     {

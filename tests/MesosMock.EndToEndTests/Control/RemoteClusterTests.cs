@@ -80,6 +80,24 @@ public sealed class RemoteClusterTests
         Assert.Equal("S1 partitioned", Assert.Single(view.ActiveChanges).Text);
     }
 
+    [Fact]
+    public async Task A_refusal_has_the_released_words_and_those_of_the_screen()
+    {
+        const string Kill = "agents kill agent(S0)";
+        await using var master = await OwnMaster.StartAsync();
+        using var control = new ControlClient(new Uri($"http://127.0.0.1:{master.Port}"));
+        await control.ActAsync(Kill);
+
+        var refused = await Assert.ThrowsAsync<ControlException>(() => control.ActAsync(Kill));
+        var checks = await control.ExamineAsync([Kill, "agents kill agent(S1)"], default);
+
+        Assert.Equal("agent S0 is dead already", refused.Message);
+        Assert.Equal("agent S0 is killed already", refused.ShownMessage);
+        Assert.Equal([refused.Message, null], checks.Reasons);
+        Assert.Equal([refused.ShownMessage, null], checks.ShownReasons);
+        Assert.Equal(checks.Forecasts, checks.ShownForecasts);
+    }
+
     [Theory]
     [InlineData("conn.silent events=discard", "RESCIND", "swallowed by fault 1 conn.silent")]
     [InlineData("conn.silent", "RESCIND", "held by fault 1 conn.silent")]

@@ -101,7 +101,9 @@ public sealed class ForecastTests
     {
         var cluster = new Stories.HandRun().Cluster;
 
-        Assert.Equal("ends 3 tasks as TASK_KILLED", cluster.Forecast(["tasks kill all"])[0]);
+        Assert.Equal(
+            ["ends 3 tasks as TASK_KILLED"],
+            cluster.Forecast(["tasks kill all"], ActionWords.Recorded));
     }
 
     [Fact]

@@ -28,7 +28,7 @@ public sealed class ChoiceTests
     {
         using var console = new DrivenConsole().Press(":").Type("ratio save");
 
-        Assert.Matches("ratio save +there is no configuration file", console.Screen());
+        Assert.Matches("ratio save +saving needs a start with -c FILE", console.Screen());
     }
 
     [Fact]

@@ -131,9 +131,10 @@ internal sealed class HeadlessConsole : IDisposable
             // Each kind of console request gets its own type of reply from the cluster.
             if (intent is Intent.Check check)
             {
-                var checks = apply(new Command.Check(check.Lines)).Content!;
+                var shown = ActionWords.Shown;
+                var checks = apply(new Command.Check(check.Lines) { Words = shown }).Content!;
                 check.TakeReasons(((ReplyContent.Checks)checks).Reasons);
-                var forecasts = apply(new Command.Foretell(check.Lines)).Content!;
+                var forecasts = apply(new Command.Foretell(check.Lines) { Words = shown }).Content!;
                 check.TakeEffects?.Invoke(((ReplyContent.Forecasts)forecasts).Texts);
             }
             else if (intent is Intent.Act act)

@@ -48,8 +48,38 @@ public sealed class ShownAnswerTests
         var result = Act(line.Replace("{task}", task));
 
         Assert.Contains(echo, _console.Screen);
-        Assert.Equal(OlderMockText.RemoveRuleNumber(result.Effect), result.UnnumberedEffect);
-        Assert.NotEqual(result.Effect, result.UnnumberedEffect);
+        var ofOlderMock = OlderMockText.ShowEffect(result.Line, result.Effect, id => new(id));
+        Assert.Equal(ofOlderMock, result.ShownEffect);
+        Assert.NotEqual(result.Effect, result.ShownEffect);
+    }
+
+    [Fact]
+    public void An_undo_keeps_the_number_of_its_rule()
+    {
+        Act("fault add update.lost");
+        Act("fault disarm 1");
+
+        Assert.Equal("undone: disarm fault; fault 1 armed", Act("undo").ShownEffect);
+    }
+
+    [Theory]
+    [InlineData("agents kill agent(S0)", "agents kill agent(S0)", "agent S0 is killed already")]
+    [InlineData("agents partition all", "tasks kill all", " cannot be reached")]
+    [InlineData("tasks force all FAILED", "undo", " cannot be undone: the update was sent")]
+    [InlineData("heal", "undo", "there is nothing to undo: all failures are undone already")]
+    [InlineData("heal", "ratio save", "saving needs a start with -c FILE, which may be empty")]
+    public void A_refusal_has_the_same_shown_words_whether_the_mock_is_old_or_new(
+        string before, string line, string ending)
+    {
+        Act(before);
+
+        var reply = _console.Run.Cluster.Apply(new Command.Act(line));
+
+        var refusal = Assert.IsType<ReplyContent.Refusal>(reply.Content).Reason;
+        var ofOlderMock = OlderMockText.ShowRefusal(refusal.Message, id => new(id));
+        Assert.EndsWith(ending, refusal.ShownMessage);
+        Assert.Equal(ofOlderMock, refusal.ShownMessage);
+        Assert.DoesNotContain(ending, refusal.Message);
     }
 
     [Theory]

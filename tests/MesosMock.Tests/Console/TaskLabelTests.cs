@@ -88,6 +88,51 @@ public sealed class TaskLabelTests : IDisposable
         Assert.Contains($"task {Api} ", _console.Answers[^1].Reply.Body);
     }
 
+    [Theory]
+    [InlineData("tasks kill task:api", "tasks kill task:api", "task api afe8 is ")]
+    [InlineData("heal", "tasks resume task:api", "task api afe8 is simulated")]
+    [InlineData("heal", "tasks ready task:api", "task api afe8 has no check")]
+    [InlineData("heal", "tasks message task:api hi", "task api afe8 has an executor")]
+    [InlineData("tasks unhealthy task:api", "undo", "; task api afe8 made healthy")]
+    public void An_answer_is_shown_with_the_label(string before, string line, string shown)
+    {
+        Act(before);
+
+        Act(line);
+
+        Assert.Contains(shown, _console.App.Context.LastAction?.Effect);
+        Assert.Contains($"task {Api} ", _console.Answers[^1].Reply.Body);
+    }
+
+    [Theory]
+    [InlineData("messages list", "1 KILL api afe8 of demo, held")]
+    [InlineData("messages send 1", "KILL api afe8 of demo sent on")]
+    [InlineData("messages drop 1", "KILL api afe8 of demo lost")]
+    public void An_action_on_a_held_message_is_shown_with_the_label(string line, string shown)
+    {
+        Act("messages hold all --type kill");
+        _console.Framework.Kill(Api);
+
+        Act(line);
+
+        Assert.Contains(shown, _console.App.Context.LastAction?.Effect);
+        Assert.Contains($"KILL {Api} ", _console.Answers[^1].Reply.Body);
+    }
+
+    [Fact]
+    public void A_forecast_is_shown_with_the_label_whether_the_mock_is_old_or_new()
+    {
+        var cluster = _console.Cluster.Cluster;
+        var labels = new ViewLabels(cluster.View);
+
+        var recorded = cluster.Forecast(["tasks kill task:api"], ActionWords.Recorded)[0] ?? "";
+        var shown = cluster.Forecast(["tasks kill task:api"], ActionWords.Shown)[0];
+
+        Assert.StartsWith($"ends {Api} as ", recorded);
+        Assert.StartsWith("ends api afe8 as ", shown);
+        Assert.Equal(shown, OlderMockText.PutLabels(recorded, id => labels.Of([id])[0]));
+    }
+
     [SampledTheory(1)]
     [InlineData(false)]
     [InlineData(true)]

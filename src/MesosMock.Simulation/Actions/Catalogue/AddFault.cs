@@ -66,7 +66,7 @@ internal sealed class AddFault : ClusterAction
         var added = Describe(rule, context);
         return ActionOutcome.Done($"fault {number} {added}") with
         {
-            UnnumberedEffect = $"fault {added}",
+            ShownEffect = $"{context.ShowRule(number)} {added}",
             Facts = (rule.FailedAgents ?? facts) with { RuleAdded = number },
             UndoAction = $"fault heal {number}",
         };

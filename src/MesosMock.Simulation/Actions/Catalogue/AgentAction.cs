@@ -6,9 +6,6 @@ internal sealed class AgentAction(ActionInfo info)
     : TargetedAction<Agent>(
         info with { Targets = TargetKind.Agent }, agent => agent.Id.Value, NameOf)
 {
-    public const string IsDead = "is dead already";
-    public const string IsAway = "is away";
-
     public const string ReturnAfter = "return-after";
     private const string Grace = "grace";
     private const string MarkGone = "mark-gone";
@@ -33,8 +30,8 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "node down, node failure, host down, crash, stop, shutdown, kernel panic",
         })
         {
-            Refuse = (agent, _) => agent.Outage?.Kind == AgentOutageKind.Killed
-                ? $"agent {NameOf(agent)} {IsDead}"
+            Refuse = (agent, context) => agent.Outage?.Kind == AgentOutageKind.Killed
+                ? $"agent {NameOf(agent)} {context.Words.IsDead}"
                 : RefuseEnded(agent),
             Forecast = ForecastKill,
             Describe = (agents, _) => $"killed; {Affected(agents)}",

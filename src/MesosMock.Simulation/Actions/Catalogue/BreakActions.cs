@@ -92,9 +92,9 @@ internal static class BreakActions
     ];
 
     /// <summary>Describes the outcome of an attempt to resume a stopped cluster.</summary>
-    public static string DescribeGoingOn(Simulator simulator) =>
-        simulator.Messages.NextStopped is { View: var next }
-            ? $"stopped again at {next.Text} {next.Way}"
+    public static string DescribeGoingOn(ActionContext context, ActionWords words) =>
+        context.Simulator.Messages.NextStopped is { View: var next }
+            ? $"stopped again at {words.NameOf(next)}"
             : "time goes on";
 
     private static ActionOutcome Stop(ActionContext context)
@@ -143,12 +143,9 @@ internal static class BreakActions
         var count = breakpoints.Remove(number);
         var subject = number is null ? Counts.Of(count, "breakpoint") : $"breakpoint {number}";
         var effect = $"{subject} removed";
-        if (breakpoints.Current != stoodAt)
-        {
-            effect += $"; {DescribeGoingOn(context.Simulator)}";
-        }
-
-        return ActionOutcome.Done(effect);
+        return breakpoints.Current == stoodAt
+            ? ActionOutcome.Done(effect)
+            : ActionOutcome.Done(words => $"{effect}; {DescribeGoingOn(context, words)}");
     }
 
     private static string? RefuseMissing(ActionContext context)

@@ -233,6 +233,7 @@ internal static class ClusterActions
             {
                 Effect = $"{who} leads in {gap}",
                 ShownEffect = $"no master for {gap}, then {who} leads",
+                IsShownBriefly = true,
             }
             : outcome;
     }
@@ -272,7 +273,7 @@ internal static class ClusterActions
         var undoLine = breakpoints.IsStopped ? BreakActions.StopTime : "time pause";
         var wasAtBreakpoint = breakpoints.Current is not null;
         breakpoints.GoOn();
-        return ActionOutcome.Done(BreakActions.DescribeGoingOn(context.Simulator)) with
+        return ActionOutcome.Done(words => BreakActions.DescribeGoingOn(context, words)) with
         {
             UndoAction = wasAtBreakpoint ? null : undoLine,
         };

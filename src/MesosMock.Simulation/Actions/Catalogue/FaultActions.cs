@@ -111,10 +111,13 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     {
         var rule = FindRule(context.Line, context.Simulator)!; // not refused, so found
         var effect = Act(rule);
+        var isHeal = Info.Name == Heal;
         return ActionOutcome.Done($"fault {rule.Number} {effect}") with
         {
-            ShownEffect = Info.Name == Heal ? $"fault {rule.Number} undone" : null,
-            UnnumberedEffect = $"fault {effect}",
+            ShownEffect = isHeal
+                ? $"fault {rule.Number} undone"
+                : $"{context.ShowRule(rule.Number)} {effect}",
+            IsShownBriefly = isHeal,
             UndoAction = UndoneBy is { } undo ? $"{undo} {rule.Number}" : null,
         };
     }
@@ -255,7 +258,8 @@ internal sealed class FaultShortcut(
             line += $" {name}={ActionLexer.Quote(value)}";
         }
 
-        var outcome = context.Simulator.Actions.Run(line, context.Sequence);
+        var outcome =
+            context.Simulator.Actions.Run(line, context.Sequence, context.HidesRuleNumber);
         if (launched is [])
         {
             return outcome;
@@ -266,7 +270,7 @@ internal sealed class FaultShortcut(
         return outcome with
         {
             Effect = $"{when}: {outcome.Effect}",
-            UnnumberedEffect = $"{when}: {outcome.UnnumberedEffect}",
+            ShownEffect = $"{when}: {outcome.ShownEffect}",
             Facts = outcome.Facts with { WaitsForLaunch = true },
         };
     }

@@ -39,22 +39,23 @@ internal static class HealthActions
         {
             Refuse = (task, context) => context.Simulator.TaskChecks.IsMadeUnhealthy(task)
                 ? null
-                : RefuseUnlessRunning(task) ?? $"task {task.Id.Value} was not made unhealthy",
+                : RefuseUnlessRunning(task, context.Words)
+                    ?? $"task {context.Words.NameOf(task)} was not made unhealthy",
             Describe = (_, _) => "made healthy",
             Act = (task, context) => context.Simulator.TaskChecks.Heal(task),
         },
     ];
 
     /// <summary>Why a task's executor runs no checks now; null if it does.</summary>
-    public static string? RefuseUnlessRunning(ClusterTask task) => task switch
+    public static string? RefuseUnlessRunning(ClusterTask task, ActionWords words) => task switch
     {
-        { Stage: not TaskStage.Running } => $"task {task.Id.Value} does not run",
-        { Kill: not null } => $"task {task.Id.Value} is being killed",
+        { Stage: not TaskStage.Running } => $"task {words.NameOf(task)} does not run",
+        { Kill: not null } => $"task {words.NameOf(task)} is being killed",
         _ => null,
     };
 
     private static string? RefuseUnhealthy(ClusterTask task, ActionContext context) =>
         context.Simulator.TaskChecks.IsMadeUnhealthy(task)
-            ? $"task {task.Id.Value} is unhealthy already"
-            : RefuseUnlessRunning(task);
+            ? $"task {context.Words.NameOf(task)} is unhealthy already"
+            : RefuseUnlessRunning(task, context.Words);
 }

@@ -23,7 +23,7 @@ internal static class MessageActions
             IsQuestion = true,
         })
         {
-            Act = List,
+            Act = context => ActionOutcome.Done(words => List(context, words)),
         },
         new(new ActionInfo(
             "messages send",
@@ -72,21 +72,23 @@ internal static class MessageActions
 
     /// <summary>The outcome of delivering a held call or event, with the master's reply if it
     /// refused the call.</summary>
-    public static ActionOutcome Sent(HeldMessage held, string effect, CallReply reply) =>
-        reply.IsSuccess
-            ? Done(held, effect)
-            : Done(held, $"{effect}; the master refuses it: {reply.Status} {reply.Body}");
+    public static ActionOutcome Sent(HeldMessage held, string effect, CallReply reply)
+    {
+        var refused =
+            reply.IsSuccess ? "" : $"; the master refuses it: {reply.Status} {reply.Body}";
+        return Done(held, _ => effect + refused);
+    }
 
-    private static ActionOutcome List(ActionContext context)
+    private static string List(ActionContext context, ActionWords words)
     {
         var held = context.Simulator.Messages.Views;
         if (held.Count == 0)
         {
-            return ActionOutcome.Done("no messages are held");
+            return "no messages are held";
         }
 
         var lines = held.Take(ListedMax).Select(message =>
-            $"{message.Number} {message.Text} {message.Way}, held "
+            $"{message.Number} {words.NameOf(message)}, held "
             + SpanText.Rough(context.Simulator.Now - message.Since));
         var text = string.Join("; ", lines);
         if (held.Count > ListedMax)
@@ -94,7 +96,7 @@ internal static class MessageActions
             text += $"; and {held.Count - ListedMax} more";
         }
 
-        return ActionOutcome.Done(text);
+        return text;
     }
 
     private static ActionOutcome Send(ActionContext context)
@@ -117,7 +119,6 @@ internal static class MessageActions
     private static ActionOutcome Drop(ActionContext context)
     {
         var held = Find(context)!; // not refused
-        var ignored = DescribeNoRetries(context) is { } note ? $"; {note}" : "";
         context.Simulator.Messages.Remove(held);
         var uuid = (held.View.Message as TrafficMessage.ToScheduler)?.ResentUuid;
         var isForGood = context.Arguments.Flag(ForGood);
@@ -128,10 +129,7 @@ internal static class MessageActions
 
         var isRetried = uuid is not null && !isForGood;
         var retry = isRetried ? "; its agent sends it again" : "";
-        return Done(held, $"dropped{retry}") with
-        {
-            ShownEffect = $"{held.View.Text} {held.View.Way} lost{retry}{ignored}",
-        };
+        return Done(held, words => words.Dropped + retry);
     }
 
     private static string? DescribeNoRetries(ActionContext context) =>
@@ -154,8 +152,8 @@ internal static class MessageActions
 
     /// <summary>The outcome of an action on a held call or event, with its framework as the
     /// target.</summary>
-    private static ActionOutcome Done(HeldMessage held, string effect) =>
-        ActionOutcome.Done($"{held.View.Text} {held.View.Way} {effect}") with
+    private static ActionOutcome Done(HeldMessage held, Func<ActionWords, string> describe) =>
+        ActionOutcome.Done(words => $"{words.NameOf(held.View)} {describe(words)}") with
         {
             Touched = [new(TargetKind.Framework, held.Framework.Id.Value)],
         };

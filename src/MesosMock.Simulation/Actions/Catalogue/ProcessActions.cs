@@ -52,7 +52,8 @@ internal static class ProcessActions
             Needs = RunFeature.RealTasks,
         })
         {
-            Refuse = (task, context) => RefuseUnlessRunning(task, context) ?? RefuseIfPaused(task),
+            Refuse = (task, context) =>
+                RefuseUnlessRunning(task, context) ?? RefuseIfPaused(task, context),
             ActOnAll = (tasks, context) => ForEachProcess(
                 tasks,
                 context,
@@ -70,7 +71,7 @@ internal static class ProcessActions
         })
         {
             Refuse = (task, context) =>
-                RefuseUnlessRunning(task, context) ?? RefuseUnlessPaused(task),
+                RefuseUnlessRunning(task, context) ?? RefuseUnlessPaused(task, context),
             ActOnAll = (tasks, context) =>
                 ForEachProcess(tasks, context, "resumed", (host, process) => host.Resume(process)),
         },
@@ -89,7 +90,7 @@ internal static class ProcessActions
         })
         {
             Refuse = (task, context) =>
-                RefuseUnlessRunning(task, context) ?? RefuseUnlessSubscribed(task),
+                RefuseUnlessRunning(task, context) ?? RefuseUnlessSubscribed(task, context),
             ActOnAll = (tasks, context) => ForEachProcess(
                 tasks,
                 context,
@@ -103,23 +104,25 @@ internal static class ProcessActions
         if (task.Process is not null)
         {
             return context.Arguments.Has(ExitStatus)
-                ? $"task {task.Id.Value} is real, so its process sets its exit status"
+                ? $"task {context.Words.NameOf(task)} is real, so its process sets its exit status"
                 : RefuseUnlessRunning(task, context);
         }
 
         var hasSimulatedProcess = task.Stage is TaskStage.Starting or TaskStage.Running;
-        return hasSimulatedProcess ? null : $"task {task.Id.Value} has no process";
+        return hasSimulatedProcess ? null : $"task {context.Words.NameOf(task)} has no process";
     }
 
-    private static string? RefuseIfPaused(ClusterTask task) =>
-        task.Process is { IsPaused: true } ? $"task {task.Id.Value} is paused" : null;
+    private static string? RefuseIfPaused(ClusterTask task, ActionContext context) =>
+        task.Process is { IsPaused: true } ? $"task {context.Words.NameOf(task)} is paused" : null;
 
-    private static string? RefuseUnlessPaused(ClusterTask task) =>
-        task.Process is { IsPaused: true } ? null : $"task {task.Id.Value} is not paused";
+    private static string? RefuseUnlessPaused(ClusterTask task, ActionContext context) =>
+        task.Process is { IsPaused: true }
+            ? null
+            : $"task {context.Words.NameOf(task)} is not paused";
 
-    private static string? RefuseUnlessSubscribed(ClusterTask task) =>
+    private static string? RefuseUnlessSubscribed(ClusterTask task, ActionContext context) =>
         task.Process?.Connection?.StreamId is null
-            ? $"task {task.Id.Value} has no custom executor that is subscribed"
+            ? $"task {context.Words.NameOf(task)} has no custom executor that is subscribed"
             : null;
 
     private static string? RefuseUnlessRunning(ClusterTask task, ActionContext context)
@@ -127,12 +130,12 @@ internal static class ProcessActions
         if (task.Process is not { } process)
         {
             return context.Simulator.Options.RunsTasks
-                ? $"task {task.Id.Value} is simulated, so it has no process"
-                : $"task {task.Id.Value} is simulated; real tasks need --run-tasks";
+                ? $"task {context.Words.NameOf(task)} is simulated, so it has no process"
+                : $"task {context.Words.NameOf(task)} is simulated; real tasks need --run-tasks";
         }
 
         var isRunning = process.IsRunning && process.Id is not null && !ForcedStates.IsOver(task);
-        return isRunning ? null : $"task {task.Id.Value} has no process";
+        return isRunning ? null : $"task {context.Words.NameOf(task)} has no process";
     }
 
     /// <summary>Applies an action once to each real process of the given tasks; tasks of one

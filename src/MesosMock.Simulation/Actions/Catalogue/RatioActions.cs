@@ -6,7 +6,6 @@ namespace MesosMock.Simulation.Actions;
 internal static class RatioLines
 {
     public const string Reset = "ratio reset";
-    public const string NoFile = "there is no configuration file to save to";
 
     public static readonly PlainAction[] Actions =
     [
@@ -33,9 +32,7 @@ internal static class RatioLines
             Needs = RunFeature.ConfigurationFile,
         })
         {
-            Refuse = context => context.Simulator.Options.HasFile
-                ? null
-                : NoFile,
+            Refuse = context => context.Simulator.Options.HasFile ? null : context.Words.NoFile,
             Act = Save,
         },
     ];

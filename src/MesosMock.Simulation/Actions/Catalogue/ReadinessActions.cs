@@ -24,7 +24,8 @@ internal static class ReadinessActions
             Keywords = "not ready, readiness probe",
         })
         {
-            Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseIfFailing(task),
+            Refuse = (task, context) =>
+                RefuseUnchecked(task, context.Words) ?? RefuseIfFailing(task, context.Words),
             Describe = (_, _) => "made unready",
             Act = (task, context) => context.Simulator.TaskChecks.CheckNow(
                 task, context.Simulator.Now + context.Arguments.OptionalDuration(For)),
@@ -40,7 +41,8 @@ internal static class ReadinessActions
             Key = 'y',
         })
         {
-            Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseUnlessFailing(task),
+            Refuse = (task, context) =>
+                RefuseUnchecked(task, context.Words) ?? RefuseUnlessFailing(task, context.Words),
             Describe = (_, _) => "made ready",
             Act = (task, context) =>
                 context.Simulator.TaskChecks.CheckNow(task, context.Simulator.Now),
@@ -48,18 +50,20 @@ internal static class ReadinessActions
     ];
 
     public static bool CanMakeReady(ClusterTask task) =>
-        EmulatedCheck.HasFailed(task) && RefuseUnchecked(task) is null;
+        EmulatedCheck.HasFailed(task) && RefuseUnchecked(task, ActionWords.Recorded) is null;
 
-    private static string? RefuseUnchecked(ClusterTask task) => task switch
+    private static string? RefuseUnchecked(ClusterTask task, ActionWords words) => task switch
     {
-        { Info.Check: null } => $"task {task.Id.Value} has no check",
-        { Process: not null } => $"task {task.Id.Value} is real, and so is its check",
-        _ => HealthActions.RefuseUnlessRunning(task),
+        { Info.Check: null } => $"task {words.NameOf(task)} has no check",
+        { Process: not null } => $"task {words.NameOf(task)} is real, and so is its check",
+        _ => HealthActions.RefuseUnlessRunning(task, words),
     };
 
-    private static string? RefuseIfFailing(ClusterTask task) =>
-        EmulatedCheck.HasFailed(task) ? $"task {task.Id.Value} is unready already" : null;
+    private static string? RefuseIfFailing(ClusterTask task, ActionWords words) =>
+        EmulatedCheck.HasFailed(task) ? $"task {words.NameOf(task)} is unready already" : null;
 
-    private static string? RefuseUnlessFailing(ClusterTask task) =>
-        EmulatedCheck.HasFailed(task) ? null : $"the check of task {task.Id.Value} has not failed";
+    private static string? RefuseUnlessFailing(ClusterTask task, ActionWords words) =>
+        EmulatedCheck.HasFailed(task)
+            ? null
+            : $"the check of task {words.NameOf(task)} has not failed";
 }

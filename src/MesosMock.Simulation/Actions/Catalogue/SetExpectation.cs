@@ -23,7 +23,7 @@ internal sealed class SetExpectation : ClusterAction
         Needs = RunFeature.ConfigurationFile,
     })
     {
-        Refuse = context => context.Simulator.Options.HasFile ? null : RatioLines.NoFile,
+        Refuse = context => context.Simulator.Options.HasFile ? null : context.Words.NoFile,
         Act = context =>
             context.Simulator.AskHost(new Effect.SaveExpectation(context.Simulator.Options.Changes))
             ?? ActionOutcome.Done("the changed values are in the configuration file"),

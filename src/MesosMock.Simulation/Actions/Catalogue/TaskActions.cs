@@ -6,10 +6,6 @@ namespace MesosMock.Simulation.Actions;
 internal sealed class TaskAction(ActionInfo info)
     : TargetedAction<ClusterTask>(info with { Targets = TargetKind.Task }, NameOf, NameOf)
 {
-    /// <summary>Do not reword this text: it is part of a response, and so of the digests in record
-    /// files of earlier releases.</summary>
-    public const string StateIsSent = "the state is told";
-
     public const string ForceName = "tasks force";
 
     private const string Grace = "grace";
@@ -52,7 +48,8 @@ internal sealed class TaskAction(ActionInfo info)
             ],
             Danger = Danger.Lasting,
             Key = 'f',
-            WhyNoUndo = StateIsSent,
+            WhyNoUndo = ActionWords.Recorded.StateIsSent,
+            ShownWhyNoUndo = ActionWords.Shown.StateIsSent,
             Keywords = "task failure, fail, crash, end",
             Example = "FAILED",
             Cases =
@@ -83,9 +80,11 @@ internal sealed class TaskAction(ActionInfo info)
             Keywords = "stop, end, terminate, SIGTERM",
         })
         {
-            Refuse = (task, _) => RefuseIfOver(task) ?? RefuseIfAwaited(task) ?? RefuseKill(task),
+            Refuse = (task, context) => RefuseIfOver(task, context.Words)
+                ?? RefuseIfAwaited(task, context.Words)
+                ?? RefuseKill(task, context.Words),
             Ends = _ => true,
-            Forecast = (tasks, _) => ForecastKill(tasks),
+            Forecast = (tasks, context) => ForecastKill(tasks, context.Words),
             Describe = (_, _) => "killed",
             Act = (task, context) => context.Simulator.TaskKills.KillWithin(
                 task,
@@ -106,8 +105,10 @@ internal sealed class TaskAction(ActionInfo info)
             Keywords = "executor data",
         })
         {
-            Refuse = (task, _) => RefuseIfAwaited(task) ?? Executors.WhyNoMessage(task),
-            Forecast = (tasks, _) => $"sends a message in the name of {Names(tasks)}",
+            Refuse = (task, context) =>
+                RefuseIfAwaited(task, context.Words) ?? RefuseMessage(task, context.Words),
+            Forecast = (tasks, context) =>
+                $"sends a message in the name of {Names(tasks, context.Words)}",
             Describe = (_, _) => "sent a message",
             Act = SendMessage,
         },
@@ -136,22 +137,24 @@ internal sealed class TaskAction(ActionInfo info)
         return dependsOnPlacement ? all.WithAgentsOfTasks() : all;
     }
 
+    protected override string ShownNameOf(ClusterTask target) => ActionWords.Shown.NameOf(target);
+
     private static string? RefuseForce(ClusterTask task, ActionContext context)
     {
-        if (RefuseIfOver(task) is { } over && !context.Arguments.Flag(Illegal))
+        if (RefuseIfOver(task, context.Words) is { } over && !context.Arguments.Flag(Illegal))
         {
             return $"{over}; another update breaks the protocol, which needs --illegal";
         }
 
         var state = context.Arguments.State(State);
         if (context.Simulator.Reasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
-            && RefuseIfAwaited(task) is { } awaited)
+            && RefuseIfAwaited(task, context.Words) is { } awaited)
         {
             return awaited;
         }
 
         var reason = context.Simulator.ForcedStates.Refuse(task, state);
-        return reason is null ? null : $"task {NameOf(task)}: {reason}";
+        return reason is null ? null : $"task {context.Words.NameOf(task)}: {reason}";
     }
 
     private static string? ForecastForce(IReadOnlyList<ClusterTask> tasks, ActionContext context)
@@ -166,7 +169,8 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var delay = comesFromAgent ? DescribeDelay(tasks) : "";
-        return $"reports {Names(tasks)} as {EnumNames<TaskState>.Name(state)}{delay}";
+        var names = Names(tasks, context.Words);
+        return $"reports {names} as {EnumNames<TaskState>.Name(state)}{delay}";
     }
 
     private static string Force(IReadOnlyList<ClusterTask> tasks, ActionContext context)
@@ -202,33 +206,58 @@ internal sealed class TaskAction(ActionInfo info)
         return given.Text(Rate) is { } rate ? $"{effect} at {rate}" : effect;
     }
 
-    private static string? RefuseKill(ClusterTask task)
+    private static string? RefuseKill(ClusterTask task, ActionWords words)
     {
         if (!task.Agent.IsReachable)
         {
-            return $"the agent of task {NameOf(task)} {AgentAction.IsAway}";
+            return $"the agent of task {words.NameOf(task)} {words.IsAway}";
         }
 
         if (task.Kill is not null)
         {
-            return $"task {NameOf(task)} is being killed already";
+            return $"task {words.NameOf(task)} is being killed already";
         }
 
         return task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
-            ? $"task {NameOf(task)} is not with its agent"
+            ? $"task {words.NameOf(task)} is not with its agent"
             : null;
     }
 
-    private static string? ForecastKill(IReadOnlyList<ClusterTask> tasks)
+    private static string? ForecastKill(IReadOnlyList<ClusterTask> tasks, ActionWords words)
     {
         if (tasks.Any(task => task.Plan is { KilledAs: not TaskState.Killed }))
         {
             return null;
         }
 
-        var text = $"ends {Names(tasks)} as {EnumNames<TaskState>.Name(TaskState.Killed)}";
+        var text = $"ends {Names(tasks, words)} as {EnumNames<TaskState>.Name(TaskState.Killed)}";
         var delay = DescribeDelay(tasks);
         return delay.Length > 0 ? $"{text}, told{delay}" : text;
+    }
+
+    private static string? RefuseMessage(ClusterTask task, ActionWords words)
+    {
+        if (task.Executor is not { IsDefault: false } executor)
+        {
+            return $"task {words.NameOf(task)} has an executor of Mesos, which sends no messages";
+        }
+
+        if (!executor.HadTask || executor.IsClosed)
+        {
+            return $"executor {executor.Id.Value} does not run";
+        }
+
+        if (!task.Agent.IsReachable)
+        {
+            return $"the agent of task {words.NameOf(task)} {words.IsAway}";
+        }
+
+        if (!task.Framework.IsConnected)
+        {
+            return $"framework {task.Framework.Info.Name} is not connected, so it would be lost";
+        }
+
+        return null;
     }
 
     private static void SendMessage(ClusterTask task, ActionContext context)
@@ -240,12 +269,12 @@ internal sealed class TaskAction(ActionInfo info)
 
     private static string NameOf(ClusterTask task) => task.Id.Value;
 
-    private static string Names(IReadOnlyList<ClusterTask> tasks) =>
-        Counts.Names(tasks, NameOf, "task");
+    private static string Names(IReadOnlyList<ClusterTask> tasks, ActionWords words) =>
+        Counts.Names(tasks, words.NameOf, "task");
 
     /// <summary>The reason for refusing an action on a task that has ended; null if it has not
     /// ended.</summary>
-    private static string? RefuseIfOver(ClusterTask task)
+    private static string? RefuseIfOver(ClusterTask task, ActionWords words)
     {
         if (!ForcedStates.IsOver(task))
         {
@@ -253,13 +282,13 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var state = task.State.IsTerminal() ? task.State : task.AgentState;
-        return $"task {NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}";
+        return $"task {words.NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}";
     }
 
-    private static string? RefuseIfAwaited(ClusterTask task) =>
+    private static string? RefuseIfAwaited(ClusterTask task, ActionWords words) =>
         task is { Place: TaskPlace.Completed, Agent.Status: AgentStatus.Awaited }
-            ? $"this needs the master, and the agent of task {NameOf(task)} has not registered "
-                + "again since the master failover"
+            ? $"this needs the master, and the agent of task {words.NameOf(task)} has not "
+                + "registered again since the master failover"
             : null;
 
     /// <summary>The note that a task's new update is delayed until the framework acknowledges the

@@ -2,6 +2,9 @@ namespace MesosMock.Simulation.Actions;
 
 internal sealed class UndoAction : ClusterAction
 {
+    /// <summary>What screens say if only an undo of all failures is left to undo.</summary>
+    public const string AllAreUndone = "all failures are undone already";
+
     private const string IfLast = "if-last";
     private const string Number = "seq";
     private const string Nothing = "there is nothing to undo";
@@ -58,7 +61,7 @@ internal sealed class UndoAction : ClusterAction
             return ActionRefusal.Impossible(reason);
         }
 
-        return ActionRefusal.FromReason(Refuse(found, context));
+        return Refuse(found, context);
     }
 
     /// <summary>Also checks that there is something to undo. A run finds that out itself, and then
@@ -83,15 +86,14 @@ internal sealed class UndoAction : ClusterAction
     private static ActionOutcome UndoLast(ActionContext context)
     {
         var refused = new List<PastAction>();
-        string? firstRefusal = null;
+        ActionRefusal? firstRefusal = null;
         foreach (var past in context.Simulator.Actions.History.Undoable.ToArray())
         {
-            var isNewerActionRefused = refused.Count > 0;
-            if (isNewerActionRefused && CanUndo(past, context))
+            if (firstRefusal is not null && CanUndo(past, context))
             {
                 refused.ForEach(action => action.IsSkipped = true);
-                return ActionRefusal.Impossible(
-                    $"{firstRefusal}; undo again takes back {past.Result.Line}");
+                return firstRefusal.Within(
+                    reason => $"{reason}; undo again takes back {past.Result.Line}");
             }
 
             var outcome = Undo(past, context);
@@ -100,12 +102,17 @@ internal sealed class UndoAction : ClusterAction
                 return outcome;
             }
 
-            firstRefusal ??= refusal.Message;
+            firstRefusal ??= refusal;
             refused.Add(past);
         }
 
-        var message = firstRefusal is null ? Nothing : $"{Nothing}: {firstRefusal}";
-        return ActionRefusal.Impossible(message);
+        if (firstRefusal is not null && refused[0].Info.Name == HealAllAction.Name)
+        {
+            firstRefusal = firstRefusal with { ShownMessage = AllAreUndone };
+        }
+
+        return firstRefusal?.Within(reason => $"{Nothing}: {reason}")
+            ?? ActionRefusal.Impossible(Nothing);
     }
 
     /// <summary>A scenario undoes a failure by its number. It must go on if the framework has
@@ -124,9 +131,9 @@ internal sealed class UndoAction : ClusterAction
 
     private static ActionOutcome Undo(PastAction past, ActionContext context)
     {
-        if (Refuse(past, context) is { } reason)
+        if (Refuse(past, context) is { } refusal)
         {
-            return ActionRefusal.Impossible(reason);
+            return refusal;
         }
 
         var line = past.Result.UndoAction!; // not refused, so not null
@@ -138,15 +145,14 @@ internal sealed class UndoAction : ClusterAction
 
         if (outcome.Refusal is { } impossible)
         {
-            return ActionRefusal.Impossible(
-                $"{past.Result.Line} cannot be undone now: {impossible.Message}");
+            return RefuseForNow(past, impossible);
         }
 
         past.IsDone = true;
         var undone = $"undone: {past.Info.Title.TrimEnd('…')}";
         return ActionOutcome.Done($"undid {past.Result.Line}: {outcome.Effect}") with
         {
-            ShownEffect = outcome.ShownEffect is null ? $"{undone}; {outcome.Effect}" : undone,
+            ShownEffect = outcome.IsShownBriefly ? undone : $"{undone}; {outcome.ShownEffect}",
             Facts = new ActionFacts
             {
                 UndoneLine = past.Result.Line,
@@ -159,27 +165,30 @@ internal sealed class UndoAction : ClusterAction
 
     /// <summary>Why an action cannot be undone; null if no obstacle is known before the
     /// attempt.</summary>
-    private static string? Refuse(PastAction past, ActionContext context)
+    private static ActionRefusal? Refuse(PastAction past, ActionContext context)
     {
         var line = past.Result.Line;
         if (past.Result.UndoAction is not { } undoLine)
         {
-            return past.Info.WhyNoUndo is { } why
-                ? $"{line} cannot be undone: {why}"
-                : $"{line} cannot be undone";
+            var why = ActionRefusal.FromReason(words => words.WhyNoUndo(past.Info));
+            return why?.Within(reason => $"{line} cannot be undone: {reason}")
+                ?? ActionRefusal.Impossible($"{line} cannot be undone");
         }
 
         if (past.IsInEffect is not null && !past.IsInEffect())
         {
-            return $"{line} is over already";
+            return ActionRefusal.Impossible($"{line} is over already");
         }
 
         var refusalsByLine = context.Simulator.Actions.Check(undoLine);
-        var reason = refusalsByLine.Single()?.Message;
-        return reason is null || HasEndedWithTasks(past, context)
+        var refusal = refusalsByLine.Single();
+        return refusal is null || HasEndedWithTasks(past, context)
             ? null
-            : $"{line} cannot be undone now: {reason}";
+            : RefuseForNow(past, refusal);
     }
+
+    private static ActionRefusal RefuseForNow(PastAction past, ActionRefusal ofUndoLine) =>
+        ofUndoLine.Within(reason => $"{past.Result.Line} cannot be undone now: {reason}");
 
     private static bool CanUndo(PastAction past, ActionContext context) =>
         Refuse(past, context) is null;

@@ -1,9 +1,7 @@
-using System.Text.RegularExpressions;
+namespace MesosMock.Simulation.Views;
 
-namespace MesosMock.Console.Data;
-
-/// <summary>Finds the labels of tasks of which the console has only the ids.</summary>
-internal sealed partial class ViewLabels(ClusterView view)
+/// <summary>Finds the labels of tasks of which a console has only the ids.</summary>
+internal sealed class ViewLabels(ClusterView view)
 {
     // A menu asks for the same task once for each entry, and a search reads all tasks.
     private readonly Dictionary<string, TaskLabel> _found = [];
@@ -40,16 +38,4 @@ internal sealed partial class ViewLabels(ClusterView view)
 
         return [.. ids.Select(id => _found[id])];
     }
-
-    /// <summary>Puts labels in place of the tasks' ids in the answer to an action. The mock cannot,
-    /// since its answers are part of the digests in record files.</summary>
-    public string In(string answer) =>
-        PossibleId().Replace(answer, id => Of([id.Value])[0] is { IsNameInId: false } task
-            ? task.Text
-            : id.Value);
-
-    /// <summary>Matches a UUID that stands alone, or a word with a digit after "task".</summary>
-    [GeneratedRegex(@"(?<=^| )([0-9a-fA-F]{8}(-?[0-9a-fA-F]{4}){3}-?[0-9a-fA-F]{12}"
-        + @"|(?<=\btask )[^\s,;0-9]*[0-9][^\s,;]*)(?=$|[ ,;])")]
-    private static partial Regex PossibleId();
 }
