@@ -104,6 +104,10 @@ internal sealed class OverviewWriter(
         && !entry.IsReconciliation
         && entry.TaskState is not (TaskState.Staging or TaskState.Starting);
 
+    /// <summary>Most events of the page are updates, and their state shows that.</summary>
+    private static string TextOf(in JournalEntry entry) =>
+        entry.EventType is EventType.Update ? JournalTexts.OfUpdate(entry) : entry.Text;
+
     /// <summary>Shortens a text, since frameworks choose names of any length.</summary>
     private static string Clip(string text) => TextLengths.Clip(text, CharactersMax);
 
@@ -219,7 +223,7 @@ internal sealed class OverviewWriter(
             json.WriteString("kind"u8, JournalJson.NameOf(entry.Kind));
             json.WriteString("type"u8, entry.Type);
             json.WriteString("state"u8, entry.State);
-            json.WriteString("text"u8, Clip(entry.WithLabel().Text));
+            json.WriteString("text"u8, Clip(TextOf(entry.WithLabel())));
         });
     }
 

@@ -405,9 +405,8 @@ function eventRow() {
   const time = element("time");
   const text = element("span");
   return [element("li", "", time, text), event => {
-    const isUpdate = event.type === "UPDATE";
     setText(time, timeOf(event.time));
     setClass(text, eventTone(event));
-    setText(text, shorten(isUpdate ? event.text.replace(/^UPDATE /, "") : event.text));
+    setText(text, shorten(event.text));
   }];
 }

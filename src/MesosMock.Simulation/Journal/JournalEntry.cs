@@ -226,6 +226,9 @@ internal static class JournalTexts
         _ => entry.Type + SubjectsOf(entry),
     };
 
+    /// <summary>The text of a status update for a list that does not name its type.</summary>
+    public static string OfUpdate(in JournalEntry entry) => SubjectsOf(entry).TrimStart();
+
     /// <summary>A timer's name in words: <c>offer timeout</c> for <c>OfferTimeout</c>.</summary>
     private static string WordsOf(string type)
     {

@@ -153,6 +153,17 @@ public sealed class TaskLabelTests : IDisposable
     }
 
     [Fact]
+    public void An_update_for_the_web_page_begins_with_the_label()
+    {
+        Act("tasks force task:api FAILED");
+        Advance();
+
+        var update = _console.Journal.Last(entry => entry.EventType is EventType.Update);
+
+        Assert.StartsWith("api afe8 TASK_FAILED ", JournalTexts.OfUpdate(update.WithLabel()));
+    }
+
+    [Fact]
     public void The_line_of_a_framework_names_its_missing_task()
     {
         Act($"tasks force task:{Webs[0]} FAILED");
