@@ -17,6 +17,10 @@ internal sealed record ListedRun(
     /// <summary>Null from an older mock.</summary>
     public string? Summary { get; init; }
 
+    /// <summary>False if the summary only repeats the explanation; null from an older mock.
+    /// </summary>
+    public bool? HasOwnSummary { get; init; }
+
     public long? Story { get; init; }
 
     public long StartSeq { get; init; }

@@ -74,7 +74,5 @@ internal static class CheckText
 
     /// <returns>Null if a passed run has nothing to explain.</returns>
     public static string? FindReasonOfPass(CheckRun run) =>
-        run.Entry.Id is CheckEntry.ReplayId or CheckEntry.ScenarioId && run.Summary != run.Sentence
-            ? run.Summary
-            : null;
+        run.Entry.Id is CheckEntry.ReplayId or CheckEntry.ScenarioId ? run.OwnSummary : null;
 }

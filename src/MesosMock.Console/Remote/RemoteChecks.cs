@@ -124,7 +124,7 @@ internal sealed class RemoteChecks(
             FrameworkId = new(run.FrameworkId),
             State = StateOf(run),
             Sentence = run.Explanation,
-            Summary = run.Summary ?? run.Explanation,
+            OwnSummary = HasOwnSummary(run) ? run.Summary : null,
             Story = run.Story,
             StartEntry = run.StartSeq,
             LastEntry = run.EndSeq ?? long.MaxValue,
@@ -134,6 +134,9 @@ internal sealed class RemoteChecks(
             IsOfCommand = run.OfCommand,
             Steps = [.. run.Steps?.Select(StepOf) ?? []],
         };
+
+    private static bool HasOwnSummary(ListedRun run) =>
+        run.HasOwnSummary ?? OlderMockText.IsOwnSummary(run.Summary, run.Explanation);
 
     private static StepView StepOf(ListedStep step)
     {

@@ -98,7 +98,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         if (outcome.Verdict == Verdict.Pass && HasNoFailure(scenario))
         {
             var sentence = $"{outcome.Sentence}; {HadNoFailure}";
-            outcome = outcome with { Sentence = sentence, Summary = HadNoFailure };
+            outcome = outcome with { Sentence = sentence, OwnSummary = HadNoFailure };
         }
 
         var caveat = played.LacksMessageChange ? WithoutMessageChange : "";
@@ -118,15 +118,16 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
         if (result.Miss is not null)
         {
-            return outcome with { Sentence = attempts + result.Match.Advice, Summary = attempts };
+            var sentence = attempts + result.Match.Advice;
+            return outcome with { Sentence = sentence, OwnSummary = attempts };
         }
 
         // The sentence of a plain pass only repeats the title.
-        var isPlainPass = outcome.Verdict == Verdict.Pass && outcome.Summary == outcome.Sentence;
+        var isPlainPass = outcome.Verdict == Verdict.Pass && outcome.OwnSummary is null;
         return outcome with
         {
             Sentence = $"{outcome.Sentence}; {attempts}",
-            Summary = isPlainPass ? attempts : $"{outcome.Summary}; {attempts}",
+            OwnSummary = isPlainPass ? attempts : $"{outcome.Summary}; {attempts}",
         };
     }
 
@@ -138,9 +139,9 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
         {
             (Verdict.Pass, { WhyNoPass: { } why }) => new(outcome.Title, Verdicts.Broken, why),
             (Verdict.Pass, { Unverified: { } clause }) =>
-                outcome with { Summary = $"recovered{JudgementText.NotVerified([clause])}" },
+                outcome with { OwnSummary = $"recovered{JudgementText.NotVerified([clause])}" },
             (Verdict.Fail, { CauseAtStop: { } cause }) when endsInAbsence =>
-                outcome with { Sentence = cause, Summary = cause },
+                outcome with { Sentence = cause, OwnSummary = cause },
             _ => outcome,
         };
     }
@@ -217,11 +218,11 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             // The sentence is short, and may get advice that must stay in sight.
             { Problem.Kind: ProblemKind.NoTask } => outcome,
             { Verdict: Verdict.Unclear, Doubt: { } doubt } =>
-                outcome with { Summary = JudgementText.ReasonOf(doubt) },
+                outcome with { OwnSummary = JudgementText.ReasonOf(doubt) },
             { Verdict: Verdict.Fail, Problem: { } problem } =>
-                outcome with { Summary = JudgementText.Still(problem) },
+                outcome with { OwnSummary = JudgementText.Still(problem) },
             { Verdict: Verdict.Pass } when result.Framework.JobReasons is [_, ..] reasons =>
-                outcome with { Summary = string.Join("; ", reasons) },
+                outcome with { OwnSummary = string.Join("; ", reasons) },
             _ => outcome,
         };
     }

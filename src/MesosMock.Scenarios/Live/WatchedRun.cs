@@ -69,7 +69,7 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
         var unclear = weighed.Judgement with { Unverified = [] };
         return new(outcome.Title, unclear, $"{doubt.Text}: {outcome.Sentence}")
         {
-            Summary = JudgementText.ReasonOf(doubt),
+            OwnSummary = JudgementText.ReasonOf(doubt),
         };
     }
 

@@ -187,6 +187,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         json.WriteString("state"u8, JsonNamingPolicy.SnakeCaseLower.ConvertName($"{run.State}"));
         json.WriteString("explanation"u8, run.Sentence);
         json.WriteString("summary"u8, run.Summary);
+        json.WriteBoolean("has_own_summary"u8, run.OwnSummary is not null);
         json.WriteNumberOrNull("story", run.Story);
         json.WriteNumber("start_seq"u8, run.StartEntry);
         json.WriteNumberOrNull("end_seq", run.IsOver ? run.LastEntry : null);

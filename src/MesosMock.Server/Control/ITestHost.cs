@@ -25,12 +25,11 @@ internal sealed record PlayOutcome(string Title, Judgement Judgement, string Sen
 
     public Verdict Verdict => Judgement.Verdict;
 
-    /// <summary>The sentence's one reason, without times and evidence.</summary>
-    public string Summary
-    {
-        get => field ?? Sentence;
-        init;
-    }
+    /// <summary>The sentence's one reason, without times and evidence; null if the sentence stands
+    /// for it.</summary>
+    public string? OwnSummary { get; init; }
+
+    public string Summary => OwnSummary ?? Sentence;
 
     public IReadOnlyList<string> Details { get; init; } = [];
 

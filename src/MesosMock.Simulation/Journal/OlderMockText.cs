@@ -95,6 +95,9 @@ internal static partial class OlderMockText
     public static string PutLabel(string effect, TaskLabel task) =>
         effect.Replace($"task {task.Id} ", $"task {task.Text} ", StringComparison.Ordinal);
 
+    /// <summary>An older mock repeats the explanation of a check that has no summary.</summary>
+    public static bool IsOwnSummary(string? summary, string explanation) => summary != explanation;
+
     /// <summary>Parses an older mock's story step about a lint finding: <c>TITLE: MESSAGE</c>.
     /// </summary>
     /// <returns>Null if the step has another form.</returns>

@@ -45,12 +45,11 @@ internal sealed record CheckRun(CheckEntry Entry, string Framework)
     /// <summary>The explanation of the verdict; empty while the check runs.</summary>
     public string Sentence { get; init; } = "";
 
-    /// <summary>The sentence's one reason, without times and evidence.</summary>
-    public string Summary
-    {
-        get => field ?? Sentence;
-        init;
-    }
+    /// <summary>The sentence's one reason, without times and evidence; null if the sentence stands
+    /// for it.</summary>
+    public string? OwnSummary { get; init; }
+
+    public string Summary => OwnSummary ?? Sentence;
 
     /// <summary>The story of the action that injects the failure; null without one.</summary>
     public long? Story { get; init; }

@@ -1,4 +1,5 @@
 using System.Net;
+using MesosMock.Console.Data;
 using MesosMock.Simulation.Judging;
 using MesosMock.Testing;
 
@@ -54,7 +55,7 @@ public sealed class RemoteCheckTests
         using var client = new ControlClient(mock.Url);
         var remote = Attach(client);
         mock.Checks.BeginTest(BaselineCheck, cancel: () => { });
-        mock.Checks.EndFirst(new("baseline", Verdicts.Broken, "long") { Summary = "short" });
+        mock.Checks.EndFirst(new("baseline", Verdicts.Broken, "long") { OwnSummary = "short" });
 
         await remote.RefreshAsync(client, CancellationToken.None);
 
@@ -74,6 +75,28 @@ public sealed class RemoteCheckTests
         await remote.RefreshAsync(client, CancellationToken.None);
 
         Assert.Equal("long", Assert.Single(remote.Runs).Summary);
+    }
+
+    [Theory]
+    [InlineData("a test", "", null)]
+    [InlineData("1 job ran twice", "", "1 job ran twice")]
+    [InlineData("a test", """, "has_own_summary": false""", null)]
+    [InlineData("a test", """, "has_own_summary": true""", "a test")]
+    public async Task A_passed_replay_shows_only_a_summary_of_its_own(
+        string summary, string member, string? shown)
+    {
+        using var mock = new OlderMock(HttpStatusCode.OK, $$"""
+            {"runs": [{"check": "replay", "description": "", "framework": "f", "framework_id": "f",
+              "state": "pass", "explanation": "a test", "other_actions": [],
+              "summary": "{{summary}}"{{member}} }]}
+            """);
+        using var client = new ControlClient(new("http://mock"), mock);
+        var remote = Attach(client);
+
+        await remote.RefreshAsync(client, CancellationToken.None);
+
+        var run = Assert.Single(remote.Runs);
+        Assert.Equal(shown, CheckText.FindReasonOfPass(run));
     }
 
     [Theory]

@@ -66,7 +66,7 @@ public sealed class CheckListTests
             State = CheckState.Fail,
             Steps = [new("1", "expect steady", StepState.Fail, "")],
             Sentence = "web did not run again: 2 tasks running, not 3",
-            Summary = "1 task still missing: web",
+            OwnSummary = "1 task still missing: web",
         };
 
         var console = Open();

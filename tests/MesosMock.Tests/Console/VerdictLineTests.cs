@@ -156,7 +156,7 @@ public sealed class VerdictLineTests
         var run = new CheckRun(new(check.Id, check.Description), Framework)
         {
             State = CheckState.Unclear,
-            Summary = summary,
+            OwnSummary = summary,
         };
 
         var rows = Narrow.Fit(CheckText.VerdictOf(run), PanelLines.RowsMax);

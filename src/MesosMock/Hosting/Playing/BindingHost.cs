@@ -194,7 +194,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         var result = await play.RunAsync(cancellationToken);
         return new PlayOutcome(title, result.Judgement, ShortId.Words(result.Sentence))
         {
-            Summary = ShortId.Words(result.Summary),
+            OwnSummary = ShortId.Words(result.Summary),
             Details = [.. Explain(result), .. result.Notes, $"the check: {check.Description}"],
             CoversExit = check.MayExit && live.Supervisor?.Process?.ExitCode is not null,
             OtherCluster = otherCluster,

@@ -63,7 +63,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
             var known = CheckCatalogue.Find(check.Id);
             var play = new LivePlay(live, known, framework.Id, ShowProgress) { OnWait = ShowWait };
             var result = await play.RunAsync(token);
-            End(new(check.Id, result.Judgement, result.Sentence) { Summary = result.Summary });
+            End(new(check.Id, result.Judgement, result.Sentence) { OwnSummary = result.Summary });
         });
     }
 
@@ -256,7 +256,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     {
         State = StateOf(outcome.Verdict),
         Sentence = StorySteps.Keep(outcome.Sentence),
-        Summary = StorySteps.Keep(outcome.Summary),
+        OwnSummary = outcome.OwnSummary is { } summary ? StorySteps.Keep(summary) : null,
         Note = null,
         LastEntry = Math.Min(run.LastEntry, live.Server.Journal.Last),
     };

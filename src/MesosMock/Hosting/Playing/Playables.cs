@@ -113,7 +113,7 @@ internal sealed class PlayableCheck(GradePlan plan) : IPlayable
         Played = result.Played;
         return new PlayOutcome(Check.Id, result.Judgement, sentence + ofSecondRun)
         {
-            Summary = result.Summary + ofSecondRun,
+            OwnSummary = result.Summary + ofSecondRun,
         };
     }
 
