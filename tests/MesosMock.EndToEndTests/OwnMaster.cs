@@ -13,6 +13,9 @@ internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsync
 
     public RawControl Control { get; } = new(server.EndPoint.Port);
 
+    public (IClusterConsole OfPrograms, IClusterConsole OfScreen) Consoles =>
+        (server.Console, server.ScreenConsole);
+
     public IPEndPoint? ControlEndPoint => server.ControlEndPoint;
 
     /// <summary>The master's clock, unless the master was started in real time.</summary>

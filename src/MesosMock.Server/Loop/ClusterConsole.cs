@@ -16,10 +16,13 @@ internal sealed class ClusterConsole(ClusterLoop loop)
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.Check(lines, ActionWords.Shown)), take);
+        Read(cluster => cluster.Check(lines, ActionWords.Shown), take);
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines, ActionWords.Shown)), take);
+        Read(cluster => cluster.Forecast(lines, ActionWords.Shown), take);
+
+    public void Read<T>(Func<Cluster, T> read, Action<T> take) =>
+        Post(() => loop.ReadAsync(read), take);
 
     public void Act(string line, Action<CallReply> take) => Apply(new Command.Act(line), take);
 
@@ -52,4 +55,19 @@ internal sealed class ClusterConsole(ClusterLoop loop)
         var result = await post().ConfigureAwait(false);
         onResult(result);
     }
+}
+
+/// <summary>The same access for other programs, which rely on the released words of refusals and
+/// forecasts.</summary>
+internal sealed class ProgramConsole(ClusterConsole console) : IClusterConsole
+{
+    public void TakeView(Action<ClusterView> take) => console.TakeView(take);
+
+    public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
+        console.Read(cluster => cluster.Check(lines, ActionWords.Recorded), take);
+
+    public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
+        console.Read(cluster => cluster.Forecast(lines, ActionWords.Recorded), take);
+
+    public void Act(string line, Action<CallReply> take) => console.Act(line, take);
 }

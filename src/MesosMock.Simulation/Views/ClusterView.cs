@@ -404,15 +404,13 @@ public interface IClusterConsole
     /// <param name="take">Receives the snapshot.</param>
     void TakeView(Action<ClusterView> take);
 
-    /// <summary>Reports which lines of the action language would be refused now, in the screen's
-    /// words.</summary>
+    /// <summary>Reports which lines of the action language would be refused now.</summary>
     /// <param name="lines">The lines; none of them is run.</param>
     /// <param name="take">Receives the reason for refusing each line, in order; null for a line
     /// that can run.</param>
     void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take);
 
-    /// <summary>Reports what lines of the action language would do now, in the screen's words.
-    /// </summary>
+    /// <summary>Reports what lines of the action language would do now.</summary>
     /// <param name="lines">The lines; none of them is run.</param>
     /// <param name="take">Receives a few words for each line, in order, such as <c>restarts S2: 4
     /// tasks run on</c>; null if the effect is uncertain, or if the line would be refused.</param>

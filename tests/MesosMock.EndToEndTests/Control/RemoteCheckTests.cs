@@ -116,6 +116,23 @@ public sealed class RemoteCheckTests
     }
 
     [Fact]
+    public async Task A_program_gets_the_released_words_of_a_reason_and_the_screen_its_own()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        await master.Control.ActAsync("agents kill all");
+
+        Assert.EndsWith("is dead already", await CheckAsync(master.Consoles.OfPrograms));
+        Assert.EndsWith("is killed already", await CheckAsync(master.Consoles.OfScreen));
+
+        static Task<string?> CheckAsync(IClusterConsole console)
+        {
+            var reason = new TaskCompletionSource<string?>();
+            console.Check(["agents kill all"], reasons => reason.SetResult(reasons[0]));
+            return reason.Task.WaitAsync(Patience.Max);
+        }
+    }
+
+    [Fact]
     public async Task Only_one_grading_check_runs_at_a_time_across_all_consoles()
     {
         await using var mock = await CheckingMaster.StartAsync();
