@@ -149,7 +149,7 @@ async function act(line, warning = "", noTargetText = undefined) {
     if (!await mayRun(line, warning, noTargetText)) return false;
     const { status, body, error } = await call("actions", { action: line });
     if (body) {
-      showResult("good", body.action, `Done: ${body.shown_effect}`);
+      showResult("good", body.action, `Done: ${body.shown_effect ?? body.effect}`);
     } else if (status === 0) {
       showResult("warn", line, `${error} The action may have run.`);
     } else {
@@ -172,14 +172,14 @@ async function mayRun(line, warning, noTargetText) {
   if (catalogue.length > 0 && !isFinal && !warning) return true;
 
   const { body, error } = await call("check", { lines: [line] });
-  const refusal = error ?? body.shown_reasons[0];
+  const refusal = error ?? (body.shown_reasons ?? body.reasons)[0];
   if (refusal) {
     const hasNoTarget = body?.statuses[0] === 404;
     showRefusal(line, refusal, hasNoTarget ? noTargetText : undefined);
     return false;
   }
 
-  const [shown] = body.shown_forecasts;
+  const [shown] = body.shown_forecasts ?? body.forecasts;
   const forecast = shown ? `This ${shown}.` : action?.help;
   return ask(line, [warning, forecast].filter(Boolean).join(" "));
 }
