@@ -123,7 +123,7 @@ internal sealed class Recovery
     /// <summary>A step of a scenario may allow more time than a story does.</summary>
     private Poll WeighLongCopy(Poll poll)
     {
-        var allowed = Limits.Prompt - poll.CalmNeeded;
+        var allowed = Limits.TimeForPass(poll.CalmNeeded);
         return poll.LongCopy?.Found > allowed.TotalSeconds
             ? poll with { Weakness = poll.Weakness ?? poll.LongCopy }
             : poll;

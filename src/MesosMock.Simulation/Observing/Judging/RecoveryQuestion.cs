@@ -104,7 +104,10 @@ internal readonly record struct Limits(TimeSpan Prompt, TimeSpan Timeout)
 
     /// <summary>The longest time for which a problem may last in a pass.</summary>
     public static TimeSpan TimeForPass(FrameworkDesign design) =>
-        Of(design).Prompt - design.CalmTime;
+        Of(design).TimeForPass(design.CalmTime);
+
+    /// <summary>The same under these limits, for a framework that must then stay calm.</summary>
+    public TimeSpan TimeForPass(TimeSpan calm) => Prompt - calm;
 
     /// <summary>The time limits of a framework's recovery, extended by the time for which it must
     /// then stay healthy.</summary>
