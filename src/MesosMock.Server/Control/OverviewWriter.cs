@@ -104,7 +104,8 @@ internal sealed class OverviewWriter(
         && !entry.IsReconciliation
         && entry.TaskState is not (TaskState.Staging or TaskState.Starting);
 
-    /// <summary>Most events of the page are updates, and their state shows that.</summary>
+    /// <summary>Leaves out the word UPDATE, since the task's state shows that it is one.
+    /// </summary>
     private static string TextOf(in JournalEntry entry) =>
         entry.EventType is EventType.Update ? JournalTexts.OfUpdate(entry) : entry.Text;
 

@@ -14,8 +14,8 @@ internal abstract record NoteContent;
 internal sealed record ActionSummary(string Line, string Text, bool IsRefusal, ActionFacts Facts)
     : NoteContent
 {
-    /// <summary>The text with a label in place of the id of the task that the action has hit; null
-    /// unless the facts have exactly one task, and from an older mock.</summary>
+    /// <summary>The text for a timeline. An action on tasks has the task's label there in place of
+    /// its id. Null unless the facts have exactly one task, and from an older mock.</summary>
     public string? LabelledText { get; init; }
 
     /// <param name="action">The entry of an action.</param>
