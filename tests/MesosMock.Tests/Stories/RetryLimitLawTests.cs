@@ -11,9 +11,13 @@ public sealed class RetryLimitLawTests
         new(Placing.OneAtATime, Services: 6, Stages: []) { TriesMax = 3 };
 
     [Fact]
-    public async Task The_export_of_one_passed_story_passes_with_a_retry_limit() => Assert.All(
-        await PlayAsync(first: 1, stories: 1),
-        result => Assert.Equal(Verdict.Pass, result.Verdict));
+    public async Task The_export_of_one_passed_story_passes_with_a_retry_limit()
+    {
+        var results = await PlayAsync(first: 1, stories: 1);
+
+        Assert.NotEmpty(results);
+        Assert.All(results, result => Assert.Equal(Verdict.Pass, result.Verdict));
+    }
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
