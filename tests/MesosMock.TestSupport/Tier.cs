@@ -10,7 +10,7 @@ internal static class Tier
     public const string Name = nameof(Tier);
 
     /// <summary>The tier of a plain <c>dotnet test</c>. A test without a trait is in it, unless it
-    /// is a system test.</summary>
+    /// is a system test. In a class of a slower tier, this trait marks the quick cases.</summary>
     public const string Fast = "fast";
 
     /// <summary>The tier that runs every bug and design of the test framework against every check
@@ -36,6 +36,10 @@ internal static class Tier
     /// <summary>The tier for tests that also run with the program for arm64.</summary>
     public const string Arm64 = "arm64";
 
+    // A test with a parameter of an internal type is internal itself.
+    private const BindingFlags Members =
+        BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance | BindingFlags.Static;
+
     /// <summary>Finds the tests of a project that <c>.ci/run</c> would leave out of a tier, or
     /// would not run at all.</summary>
     /// <param name="project">The assembly of the tests.</param>
@@ -52,7 +56,7 @@ internal static class Tier
 
         var tests = project.GetExportedTypes()
             .Where(type => !type.IsAbstract)
-            .SelectMany(type => type.GetMethods())
+            .SelectMany(type => type.GetMethods(Members))
             .Where(method => method.IsDefined(typeof(FactAttribute)))
             .ToList();
         Assert.NotEmpty(tests);

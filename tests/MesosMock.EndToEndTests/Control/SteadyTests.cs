@@ -26,7 +26,7 @@ public sealed class SteadyTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task Ctl_says_what_a_successful_wait_for_steady_has_not_verified()
     {

@@ -1,13 +1,14 @@
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Tests how the executable starts, stops and reports errors.</summary>
-[Trait(Tier.Name, Tier.Fast)]
+[Trait(Tier.Name, Tier.Races)]
 [Trait(Tier.Name, Tier.Native)]
 public sealed class ProcessTests
 {
     [LinuxTheory(Linux.Processes)]
     [InlineData("TERM")]
     [InlineData("INT")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_signal_closes_streams_cleanly_and_ends_the_run_with_a_summary(string signal)
     {
         await using var mock = await MockProcess.StartAsync("--seed", "7");
@@ -34,6 +35,7 @@ public sealed class ProcessTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Shell_completion_scripts_of_earlier_versions_still_get_suggestions()
     {
         var (_, output, _) = await MockProcess.RunAsync("[suggest:19]", "mesosmock config ex");
@@ -75,6 +77,7 @@ public sealed class ProcessTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_bad_configuration_gives_one_line_per_problem_and_exit_code_2()
     {
         using var file = new TemporaryFile(

@@ -115,6 +115,7 @@ public sealed class HostilePeerTests
     }
 
     [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task Clients_that_abuse_HTTP_cause_no_error_entries_in_the_log_of_the_mock()
     {
         using var file = new TemporaryFile($"[master]\nmax_body_bytes = {BodyBytesMax}\n");

@@ -162,6 +162,7 @@ public sealed class SlowReaderTests
     [LinuxTheory(Linux.Sockets)]
     [InlineData(SmallBound)]
     [InlineData(64 << 20)]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task Schedulers_that_do_not_read_their_event_streams_do_not_block_shutdown(
         int bound)
     {

@@ -129,7 +129,7 @@ public sealed class LintTests
     }
 
     [LinuxFact(Linux.Sockets)]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task The_linter_detects_a_framework_that_sends_calls_but_never_reads_its_socket()
     {
@@ -149,7 +149,7 @@ public sealed class LintTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task The_linter_reports_a_client_that_waits_forever_for_a_response()
     {

@@ -89,7 +89,7 @@ public sealed class ProductionClientTests
     }
 
     [LinuxFact(Linux.Processes)]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task Ctl_heals_a_certificate_fault_only_with_verification_turned_off()
     {

@@ -130,7 +130,7 @@ public sealed class TlsTests
     }
 
     [LinuxFact(Linux.Processes)]
-    [Trait(Tier.Name, Tier.Fast)]
+    [Trait(Tier.Name, Tier.Races)]
     [Trait(Tier.Name, Tier.Native)]
     public async Task Our_own_clients_can_connect_to_a_mock_that_uses_the_Mesos_cipher_list()
     {

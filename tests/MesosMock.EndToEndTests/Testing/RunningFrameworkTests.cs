@@ -91,6 +91,7 @@ public sealed class RunningFrameworkTests : IDisposable
     [LinuxTheory(Linux.Processes)]
     [InlineData("sh")]
     [InlineData("my \"own\" sh")]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task A_framework_with_its_arguments_in_one_string_leaves_no_orphan(string name)
     {
         const string Arguments = "-c \"(sleep 600 & echo $!); exec sleep 600\"";

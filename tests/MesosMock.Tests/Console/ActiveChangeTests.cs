@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>One list in the console shows all active failures and changed settings, each with a key
 /// press that ends it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ActiveChangeTests
 {
     [SampledTheory(1)]
@@ -20,6 +21,7 @@ public sealed class ActiveChangeTests
     [InlineData("ratio set delay_task_starting=9s", "delay_task_starting 9s")]
     [InlineData("time pause", "‖ paused")]
     [InlineData("time speed 10", "10x")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_status_line_shows_an_injected_change_until_it_is_ended_in_the_F_menu(
         string line, string text)
     {
@@ -128,7 +130,7 @@ public sealed class ActiveChangeTests
         Assert.DoesNotMatch(@"fault \d|undo \d|undoes #|repair of", screens);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(80, "task_failed=0.2 task_lost=0.1", "failing 20%, losing 10% of jobs")]
     [InlineData(80, "task_failed=0.2 agent_partitioned=0.1", "failing 20% of jobs .* \\+1 ratio")]
     [InlineData(120, "task_failed=0.2 agent_partitioned=0.1", "jobs .* partitioning 10% of agents")]
@@ -145,6 +147,7 @@ public sealed class ActiveChangeTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Console_undo_restores_a_temporary_ratio_that_the_user_ended_early()
     {
         var console = new PlayedConsole();

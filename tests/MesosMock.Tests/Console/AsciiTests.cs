@@ -4,9 +4,11 @@ namespace MesosMock.Tests.Console;
 /// no other test may draw in parallel.</summary>
 [Collection(nameof(AsciiTests))]
 [CollectionDefinition(nameof(AsciiTests), DisableParallelization = true)]
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class AsciiTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Every_pane_matches_its_ASCII_golden_file()
     {
         using var console = new HeadlessConsole(80, 24, isAscii: true);
@@ -48,6 +50,7 @@ public sealed class AsciiTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Every_symbol_in_the_source_has_an_ASCII_replacement()
     {
         var symbols = SourceTree.Files

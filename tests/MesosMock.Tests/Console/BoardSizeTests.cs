@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The four sizes of an agent on the screen: what each shows, and what keys and clicks do
 /// there.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class BoardSizeTests
 {
     /// <summary>Numbers of agents that are cards, rows, tiles and cells in two racks at 120x35.
@@ -16,6 +17,7 @@ public sealed class BoardSizeTests
     [InlineData(80, 24, 12, 6)]
     [InlineData(120, 35, 30, 1)]
     [InlineData(200, 55, 80, 7)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_terminal_shows_many_agents_with_their_offers_and_the_names_of_their_tasks(
         int width, int height, int agents, int racks)
     {
@@ -25,7 +27,7 @@ public sealed class BoardSizeTests
             $@"S{agent} +■·+ ◇[ ▸]● web-{agent}\.0[ ▸]+● web-{agent}\.1", screen));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(80, 24, 24, 1)]
     [InlineData(80, 24, 50, 1)]
     [InlineData(120, 35, 60, 6)]
@@ -40,7 +42,7 @@ public sealed class BoardSizeTests
             agent => Assert.Matches($"S{agent} [ ■·]*◇ ?●●", screen));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Sizes))]
     public void Clicks_and_keys_work_on_a_task_an_offer_an_agent_and_a_group(
         int agents, string size)
@@ -62,7 +64,7 @@ public sealed class BoardSizeTests
             line => Assert.Equal("agents kill agent(rack=r2)", line));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Sizes))]
     public void The_cursor_keeps_the_symbol_and_the_colour_of_a_dead_agent(int agents, string size)
     {
@@ -89,7 +91,7 @@ public sealed class BoardSizeTests
         Assert.Matches(line, console.Act("tasks force task(web-3.8) FAILED").Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(80, 24, 1, @"│S17\? \?\?\?│S25 ◇●●●│")]
     [InlineData(120, 35, 4, @"│S17\?  \?\?\? ░+│S19 ◇ ●●● +│")]
     [InlineData(120, 35, 1, @"│S17 \? +\?\?\? ░+│S\d+ ■··· ◇ ●●● +│")]
@@ -109,6 +111,7 @@ public sealed class BoardSizeTests
         Assert.Equal(hasBars, new BoardConsole(new(agents)).Screen.Contains("■···"));
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Enter_on_the_number_of_further_tasks_lists_them()
     {
         var console = new BoardConsole(new(12, tasksEach: 9));
@@ -135,7 +138,7 @@ public sealed class BoardSizeTests
         Assert.Equal(9, console.Screen.AsSpan().Count('▇'));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(6, "rack r1 (40 agents)")]
     [InlineData(1, "S0 to S39 (40 agents)")]
     public void Dialogs_and_the_story_name_a_group_as_the_user_chose_it(int racks, string name)
@@ -166,6 +169,7 @@ public sealed class BoardSizeTests
         "▸r2", new BoardConsole(new(240, racks: 6)).Press("Home Down Down Enter Down Esc").Screen);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Agents_are_grouped_by_state_only_on_request()
     {
         var console = new BoardConsole(new(12)).Act("agents kill agent(S7)");
@@ -263,6 +267,7 @@ public sealed class BoardSizeTests
     [InlineData("3f2a9c1e-1111-4222-8333-444455556666", "etl-18", "● etl-18")]
     [InlineData("3f2a9c1e-1111-4222-8333-444455556666", "task", "● task 3f2a")]
     [InlineData("payments-gateway-116.3f2a9c1e", "payments-gateway-116", "● payments-gateway-116 ")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_row_prefers_a_telling_name_to_a_random_id(string id, string name, string shown)
     {
         var cluster = new BoardCluster(12, tasksEach: 0);
@@ -284,7 +289,7 @@ public sealed class BoardSizeTests
         Assert.Contains("the master does not know this framework", console.Press("c").Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("rack:r1", 8)]
     [InlineData("rack:=r1", 2)]
     [InlineData("!rack:r1 web-2", 2)]

@@ -3,6 +3,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The console's first screen, the board: what it shows, and what its keys do.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class BoardTests
 {
     [SampledTheory(1)]
@@ -11,6 +12,7 @@ public sealed class BoardTests
     [InlineData("c partition", "c", "agents partition agent(S0)")]
     [InlineData("K kill agent", "K y", "agents kill agent(S0)")]
     [InlineData("R ratio", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s --every 10s")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_key_press_on_the_console_board_injects_a_failure_and_shows_the_recovery(
         string hint, string keys, string line)
     {
@@ -49,7 +51,7 @@ public sealed class BoardTests
         Assert.Contains(declining.Run.Journal.Entries, entry => entry.Type == "RESCIND");
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData("Up x", "actions on agent S0")]
     [InlineData("Up Up x", "actions on framework")]
     [InlineData("Right x", "actions on task work-1.2")]
@@ -93,6 +95,7 @@ public sealed class BoardTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_shows_a_dead_agent_differently_from_a_partitioned_one()
     {
         var console = new PlayedConsole().Press("c Right K y").Wait(8);
@@ -102,7 +105,7 @@ public sealed class BoardTests
         Assert.Matches(@"✖ S1 killed +\? S0 partitioned, 0:52 left", console.Screen.Split('\n')[0]);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("f f")]
     [InlineData("4 f f")]
     public void An_ended_task_with_no_replacement_stays_on_screen_until_the_cursor_moves(
@@ -118,7 +121,7 @@ public sealed class BoardTests
         Assert.DoesNotMatch("✖ work-0.1|work-0.1 +✖", console.Press("Esc Down z").Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(500, "by rack")]
     [InlineData(10_000, "by rack · 21 agents per symbol")]
     public void Many_agents_are_shown_as_cells_in_groups_that_keep_their_order(
@@ -158,6 +161,7 @@ public sealed class BoardTests
     [Theory]
     [InlineData(80, 24)]
     [InlineData(200, 50)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_board_with_failures_matches_its_golden_file(int width, int height)
     {
         var console = new PlayedConsole(

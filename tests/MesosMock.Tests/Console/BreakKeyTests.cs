@@ -3,6 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests the console keys that set, step through and remove breakpoints.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class BreakKeyTests : IDisposable
 {
     private readonly DrivenConsole _console = new(80, 24);
@@ -14,6 +15,7 @@ public sealed class BreakKeyTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_breakpoint_hit_shows_the_stopped_call_in_the_console_with_key_hints()
     {
         BreakKeys.At(View.Frameworks[0].Tasks[0], Context);
@@ -49,7 +51,7 @@ public sealed class BreakKeyTests : IDisposable
         Assert.IsType<HeldMessagePage>(Context.Dialog);
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData(",", 1)]
     [InlineData("; u", 0)]
     [InlineData("!", 0)]
@@ -82,6 +84,7 @@ public sealed class BreakKeyTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void With_no_message_at_a_breakpoint_the_step_key_advances_time_by_one_second()
     {
         _console.Press(";", ",", ",");

@@ -5,6 +5,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>How the console leads a user who starts the framework by hand, at 80x24.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ByHandConsoleTests : IDisposable
 {
     private const string Url = "http://127.0.0.1:45678";
@@ -24,6 +25,7 @@ public sealed class ByHandConsoleTests : IDisposable
     [InlineData("ratio set task_lost=0.1")]
     [InlineData("fault add kill.lost")]
     [InlineData("master failover")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Without_a_framework_the_panel_says_how_to_connect_whatever_is_active(string line)
     {
         var options = TestCluster.Options(agents: 2);
@@ -66,7 +68,6 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_framework_that_waits_for_a_leader_is_not_taken_for_stopped()
     {
         Subscribe();
@@ -110,6 +111,7 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_framework_of_an_earlier_cluster_is_named_until_the_user_goes_on_with_it()
     {
         var framework = Subscribe();
@@ -122,7 +124,7 @@ public sealed class ByHandConsoleTests : IDisposable
         Assert.DoesNotContain(HasComeBack, Show(after: 1));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.GivesUpAtFailure)]
     [InlineData(Bug.IgnoresFailed)]
     public void A_failure_offers_its_replay_and_no_output_since_the_mock_has_none(object bug)
@@ -137,7 +139,6 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_failure_during_a_stop_by_hand_offers_its_replay()
     {
         var console = new PlayedConsole(bug: Bug.ExpungesUnknownTasks);
@@ -154,7 +155,6 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_replay_after_a_reset_first_says_that_the_failure_is_gone()
     {
         _cluster.Simulator.Observers.Scheduler.Origin = new(Resets: 1, EarlierFrameworks: []);
@@ -166,7 +166,6 @@ public sealed class ByHandConsoleTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Without_a_time_limit_a_lasting_problem_says_how_to_get_a_verdict()
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
@@ -179,7 +178,7 @@ public sealed class ByHandConsoleTests : IDisposable
         Assert.Equal(Verdict.Fail, console.Run.Stories[^1].Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(0, 1)]
     [InlineData(1, 0)]
     public void A_reset_takes_earlier_failures_off_the_screen_but_a_replay_does_not(

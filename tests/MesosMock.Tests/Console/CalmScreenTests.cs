@@ -4,11 +4,13 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>What a correct framework does under failures does not look like a bug.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class CalmScreenTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_job_waits_for_its_retry_until_the_story_is_weak()
     {
         var run = Queue(Bug.IgnoresFailed);
@@ -49,7 +51,6 @@ public sealed class CalmScreenTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_steps_of_a_ratio_are_its_failures_and_their_retries()
     {
         var story = Queue(Bug.None).Act("ratio set task_failed=0.3", 300);
@@ -61,7 +62,6 @@ public sealed class CalmScreenTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_weakness_under_a_ratio_stays_on_the_screen()
     {
         var run = Queue(Bug.IgnoresFailed);
@@ -114,6 +114,7 @@ public sealed class CalmScreenTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_fault_that_fails_no_task_leaves_a_lasting_problem_its_countdown()
     {
         var run = new HandRun(Bug.IgnoresFailed);

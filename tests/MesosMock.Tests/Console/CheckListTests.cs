@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The console's list of <c>grade</c> checks, with a fake runner whose verdicts the test
 /// gives.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class CheckListTests
 {
     private const string Recovered = "recovered 2.0 s after the failure";
@@ -11,6 +12,7 @@ public sealed class CheckListTests
     private readonly FakeRunner _runner = new();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_first_console_screen_has_one_hint_and_proposes_no_check() =>
         Assert.Matches(@"│ Select a task [^│]*│\n(│ +│\n)+╰", Open().Screen);
 
@@ -101,6 +103,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_list_of_grading_checks_shows_the_verdict_and_selects_the_next_check()
     {
         var console = Finish(Open().Press("X Enter"), CheckState.Fail);
@@ -153,6 +156,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_grading_check_that_may_end_the_framework_asks_for_confirmation()
     {
         var console = Open().Press("X Down Down Enter Enter");
@@ -163,7 +167,7 @@ public sealed class CheckListTests
         Assert.Equal(["takeover"], _runner.Played);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("X End Enter", false, "scheduler-restart does not apply: it needs a process")]
     [InlineData(", X Enter", false, "time is paused; press , to resume it")]
     [InlineData("X Enter", true, "the console is read-only")]
@@ -234,6 +238,7 @@ public sealed class CheckListTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_earlier_grading_check_takes_one_line_in_the_story_panel_of_the_console()
     {
         var console = Open().Press("X Enter");

@@ -2,9 +2,11 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>Tests which actions the console's menus, command palette and help offer, and which they
 /// show as unavailable.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ChoiceTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_menu_says_why_an_action_is_unavailable()
     {
         var screen = new DrivenConsole().Press("3", "x", "+").Screen();
@@ -76,6 +78,7 @@ public sealed class ChoiceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Clicking_a_menu_entry_runs_its_action()
     {
         var console = Headless().Press("3", "x");
@@ -100,7 +103,6 @@ public sealed class ChoiceTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Columns_can_be_hidden_and_shown_again()
     {
         var console = Headless().Press("3", "x", "v", "o", "b", "Escape");
@@ -118,7 +120,7 @@ public sealed class ChoiceTests
         Assert.Contains("2 marked", console.Press("3", "g", " ", "G", "v").Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("i", "^[0-9a-f-]+-S0$")]
     [InlineData("l", "^S0 .*registered")]
     [InlineData("m", "^\\| ID \\| HOST")]

@@ -2,9 +2,11 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>Mouse clicks in the console: on notes, on views that cover them, and on the screen's
 /// last line.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ClickTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Clicking_the_notice_of_an_action_undoes_it_and_other_notices_are_inert()
     {
         var console = WithNote(40);
@@ -34,6 +36,7 @@ public sealed class ClickTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Clicking_a_column_header_does_not_sort_the_ratios()
     {
         var console = new HeadlessConsole(100, 24).Press("6");

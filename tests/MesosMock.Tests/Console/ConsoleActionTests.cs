@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>Every action of the catalogue can be reached by console keys; a new action is tested
 /// automatically.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ConsoleActionTests
 {
     public static TheoryData<string> NamesInMenus => [.. ActionCatalogue.Infos
@@ -16,7 +17,6 @@ public sealed class ConsoleActionTests
     public static TheoryData<char> Letters => [.. ChaosMenus.States.Select(one => one.Letter)];
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_command_palette_of_the_console_lists_every_action()
     {
         using var console = new DrivenConsole().Press(":");
@@ -27,6 +27,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Actions_on_the_same_kind_of_target_have_distinct_menu_letters()
     {
         var letters = ActionCatalogue.Infos.Where(info => info.Targets is not null)
@@ -39,7 +40,7 @@ public sealed class ConsoleActionTests
         });
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(NamesInMenus))]
     public void A_menu_letter_runs_the_action_that_it_is_labelled_with(string name)
     {
@@ -61,7 +62,7 @@ public sealed class ConsoleActionTests
         ItSucceeded(console, name);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(NamesWithoutTargets))]
     public void A_palette_entry_runs_the_action_that_it_names(string name)
     {
@@ -96,7 +97,7 @@ public sealed class ConsoleActionTests
         Assert.StartsWith("agents heal", action.Detail, StringComparison.Ordinal);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Letters))]
     public void Pressing_f_and_the_letter_of_a_state_forces_the_selected_task_into_it(char letter)
     {
@@ -164,7 +165,7 @@ public sealed class ConsoleActionTests
         Assert.Contains("Esc close", screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("agents gone", "cannot be undone")]
     [InlineData("agents kill", "A killed agent stays down until you press u to undo this.")]
     [InlineData("agents maintenance", "Press u to end the window; lost tasks stay lost.")]
@@ -202,6 +203,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Escape_cancels_an_irreversible_action()
     {
         using var console = new DrivenConsole().Press("3", "x", "g", "Escape");
@@ -210,7 +212,7 @@ public sealed class ConsoleActionTests
         Assert.Null(console.App.Context.Dialog);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(2, true)]
     [InlineData(11, false)]
     public void Forcing_more_than_ten_tasks_is_confirmed_by_y_but_not_by_Enter(
@@ -226,7 +228,7 @@ public sealed class ConsoleActionTests
         Assert.Single(console.Answers);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("f", "f")]
     [InlineData("x", "k")]
     [InlineData("x", "u")]
@@ -279,6 +281,7 @@ public sealed class ConsoleActionTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_status_line_counts_unreachable_agents_separately()
     {
         using var console = new DrivenConsole(width: 120);

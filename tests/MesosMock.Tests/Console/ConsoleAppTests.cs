@@ -1,9 +1,11 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests the console's keys and their effects.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ConsoleAppTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_draws_its_first_frame_before_the_server_has_started()
     {
         var screen = new HeadlessConsole().Screen();
@@ -56,6 +58,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_palette_finds_panes_by_a_few_letters()
     {
         var console = WithCluster(out _).Press(":").Type("agents").Press("Enter");
@@ -109,6 +112,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_Alt_key_sequence_is_handled_as_Escape_and_then_the_key()
     {
         var console = WithCluster(out _).Press("3", "x", "Alt-4");
@@ -130,6 +134,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_notice_of_a_refused_action_disappears_on_a_key_press_or_a_timeout()
     {
         var console = WithCluster(out _);
@@ -211,6 +216,7 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_Ratios_pane_never_lets_task_outcomes_sum_to_more_than_100_percent()
     {
         var console = WithCluster(out _).Press("6", "x", "o", "Down", "Right");
@@ -310,7 +316,7 @@ public sealed class ConsoleAppTests
         Assert.Contains("● running  ◐ starting  ◌ ended", console.Type("starting").Screen());
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData(1, 1)]
     [InlineData(20, 5)]
     [InlineData(40, 10)]
@@ -329,6 +335,7 @@ public sealed class ConsoleAppTests
     [InlineData(80, 24)]
     [InlineData(120, 35)]
     [InlineData(200, 60)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_palette_and_the_help_open_at_every_size(int width, int height)
     {
         using var console = new DrivenConsole(width, height);

@@ -4,6 +4,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Where the console's cursor goes by itself, and which target it selects.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class CursorTests
 {
     [SampledTheory(1)]
@@ -14,6 +15,7 @@ public sealed class CursorTests
     [InlineData("Right 4 f f m f", "work-1.4")]
     [InlineData("Right m f", "work-1.2")]
     [InlineData("Right 4 m f", "work-1.2")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_cursor_follows_the_selected_task_or_its_replacement(
         string keys, string task)
     {
@@ -37,6 +39,7 @@ public sealed class CursorTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_scenario_export_keeps_the_attribute_selector_of_a_group_of_agents()
     {
         var cluster = new ClusterOptions { Agents = [new() { Count = 3, Attributes = "rack:r1" }] };

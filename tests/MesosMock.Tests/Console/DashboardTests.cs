@@ -3,11 +3,13 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests which panes the console's dashboard shows, and where.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class DashboardTests
 {
     [SampledTheory(1)]
     [InlineData(120, 35, "What followed")]
     [InlineData(200, 50, "1 Board|What followed")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Panes_keep_their_places_when_the_focus_moves(int width, int height, string titles)
     {
         var console = With(width, height);
@@ -51,7 +53,7 @@ public sealed class DashboardTests
         Assert.DoesNotContain("S198", console.Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(1)]
     [InlineData(2)]
     public void A_console_list_draws_correctly_if_its_columns_change_just_before_a_redraw(
@@ -69,7 +71,6 @@ public sealed class DashboardTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Zoom_gives_a_pane_the_whole_screen_and_Escape_restores_the_others()
     {
         var console = With(200, 50).Press("3");
@@ -127,6 +128,7 @@ public sealed class DashboardTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Notices_cover_neither_the_selected_row_nor_its_detail()
     {
         var console = With(80, 24).Press("3");

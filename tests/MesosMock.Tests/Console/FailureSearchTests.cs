@@ -2,6 +2,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>Tests that every failure that the cluster can have is reachable from the console's
 /// menus and palette.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FailureSearchTests
 {
     // These actions need an existing fault rule, held message or story, or break nothing.
@@ -29,6 +30,7 @@ public sealed class FailureSearchTests
     [InlineData("preemption", "agents gone")]
     [InlineData("fault add skew", "fault add time.skew")]
     [InlineData("reset", "cluster reset")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_top_command_palette_result_for_a_common_failure_term_runs_successfully(
         string term, string part)
     {
@@ -42,7 +44,6 @@ public sealed class FailureSearchTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_console_finds_each_failure_by_all_its_keywords_and_as_a_valid_action()
     {
         using var console = new DrivenConsole();
@@ -60,7 +61,7 @@ public sealed class FailureSearchTests
         }
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(":")]
     [InlineData("?")]
     public void A_console_search_without_results_says_that_nothing_matches(string key)
@@ -89,6 +90,7 @@ public sealed class FailureSearchTests
     [SampledTheory(1)]
     [InlineData("master failover", false)]
     [InlineData("master.split-brain", true)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_failover_form_asks_for_the_next_leader_only_with_several_masters(
         string readyFor, bool asks)
     {

@@ -3,12 +3,14 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The console shows the failure of an agent or a task in its list row.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FaultMarkTests
 {
     [SampledTheory(1)]
     [InlineData("3", "b", "registered · fault", "agent.black-hole")]
     [InlineData("4", "z", "· fault", "kill.lost")]
     [InlineData("2", "s", "connected · fault", "conn.silent")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_marks_a_fault_in_the_row_of_its_target_and_names_it_in_details(
         string pane, string letter, string mark, string name)
     {
@@ -81,6 +83,7 @@ public sealed class FaultMarkTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_Agents_pane_shows_that_the_offers_of_an_agent_are_withheld()
     {
         using var console = new DrivenConsole();
@@ -91,7 +94,7 @@ public sealed class FaultMarkTests
         Assert.Contains("◌ withheld", console.Press("3").Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("task(id=web-1, framework=demo)")]
     [InlineData("task(\"web-1\", framework=demo)")]
     [InlineData("task(web-*, framework=demo)")]
@@ -125,7 +128,7 @@ public sealed class FaultMarkTests
         Assert.Contains("S0: no offer: suppressed", console.Press("5").Screen());
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData("3", "", "registered")]
     [InlineData("3", "agents partition agent:S0", "partitioned")]
     [InlineData("3", "agents drain agent:S0", "draining")]

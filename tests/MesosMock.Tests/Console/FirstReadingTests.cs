@@ -4,6 +4,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The main verbs lead on a small screen, and each thing has one name.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FirstReadingTests
 {
     private const string Bar =
@@ -13,6 +14,7 @@ public sealed class FirstReadingTests
     [InlineData("1")]
     [InlineData("3")]
     [InlineData("4")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void At_80_columns_the_key_bar_has_the_main_verbs(string pane) =>
         Assert.Equal(Bar, BarOf(new PlayedConsole().Press(pane).Screen));
 
@@ -49,7 +51,6 @@ public sealed class FirstReadingTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_menu_of_each_pane_leads_to_the_failover()
     {
         foreach (var pane in "1234567890")
@@ -86,7 +87,7 @@ public sealed class FirstReadingTests
             @"\b([Cc]uts? off|away|[Hh]eal(s|ed)?|[Mm]ends?|[Dd]rop(s|ped)?)\b", text));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("c u")]
     [InlineData("c !")]
     [InlineData("R 2 0 Enter ! u")]
@@ -109,6 +110,7 @@ public sealed class FirstReadingTests
     [InlineData(12, 80, 24)]
     [InlineData(30, 80, 24)]
     [InlineData(120, 80, 24)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_legend_has_each_symbol_of_the_board(int agents, int width, int height)
     {
         // Lines of frames and charts, and the levels of a bar that the legend shows by an example.
@@ -160,7 +162,7 @@ public sealed class FirstReadingTests
         Assert.Matches(@"\A.*S0 partitioned, 0:59 left +verdicts: 1 failed\n", console.Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("c", "agents heal agent(S0)", "✓ agent S0: failures undone")]
     [InlineData("x u", "fault heal 1", "undone")]
     public void An_undo_by_its_released_name_has_the_words_of_the_screen(

@@ -2,9 +2,11 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>Tests that the console's menus explain their entries, and that its forms keep what was
 /// typed.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FormTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_menu_explains_the_selected_entry()
     {
         var infos = ActionCatalogue.Infos.Where(info => info.Targets == TargetKind.Agent);
@@ -43,6 +45,7 @@ public sealed class FormTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Shift_and_a_letter_run_the_action_at_once_if_it_has_no_form()
     {
         using var console = new DrivenConsole().Press("2", "x", "D");

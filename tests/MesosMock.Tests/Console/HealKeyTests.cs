@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>The first <c>!</c> heals and names what stays; the second ends that, too.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class HealKeyTests
 {
     private readonly PlayedConsole _console = new(120, 35);
@@ -8,6 +9,7 @@ public sealed class HealKeyTests
     private IReadOnlyList<ActiveChange> Changes => _console.Run.Cluster.View.ActiveChanges;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_second_press_ends_what_the_first_has_named()
     {
         Act("ratio set task_lost=0.05", "ratio set task_failed=0.2 --every 1h");
@@ -65,6 +67,7 @@ public sealed class HealKeyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_ratio_that_came_after_a_complete_heal_outlasts_the_next_press()
     {
         _console.Press("!");

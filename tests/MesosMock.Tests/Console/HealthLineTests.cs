@@ -6,12 +6,14 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The line of each framework on the board, and the marks on tasks that run twice.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class HealthLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
     private const string Cut = "agents partition agent({agent}) --detect 1s --return-after 20s";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_steady_framework_shows_a_time_limit_only_if_the_user_has_set_it()
     {
         var console = new PlayedConsole();
@@ -38,7 +40,6 @@ public sealed class HealthLineTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_problem_turns_red_when_a_pass_is_out_of_reach_and_stays_so_after_the_verdict()
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
@@ -62,7 +63,7 @@ public sealed class HealthLineTests
         Assert.Contains("✖ flawed  2/3 services  work-0 missing", console.Wait(0).Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(3, @"2 work-0\.\d +twice")]
     [InlineData(12, @"■.*2 work-0\.\d")]
     public void Both_copies_of_a_task_are_marked_until_one_is_gone(int agents, string mark)
@@ -95,7 +96,6 @@ public sealed class HealthLineTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_large_framework_has_a_line_at_each_moment_after_it_has_killed_a_healthy_task()
     {
         var cluster = new BoardCluster(20, tasksEach: 100);
@@ -117,7 +117,6 @@ public sealed class HealthLineTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_control_API_has_the_facts_and_the_words_of_the_line()
     {
         var console = new BoardConsole(new(3));
@@ -171,6 +170,7 @@ public sealed class HealthLineTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_framework_that_stops_a_task_by_itself_stays_green()
     {
         var console = new BoardConsole(new(3));

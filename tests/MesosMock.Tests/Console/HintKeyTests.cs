@@ -3,6 +3,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>A hint names the key that <c>[keys]</c> has chosen.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class HintKeyTests
 {
     [SampledTheory(3)]
@@ -20,6 +21,7 @@ public sealed class HintKeyTests
     [InlineData("chaos", ": p a r t i t i o n", "F5 p")]
     [InlineData("command", "D", "F5 demo to add")]
     [InlineData("command", ": r e a d o n l y Enter K", "F5 readonly off")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_hint_names_the_configured_key(string name, string keys, string hint)
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
@@ -55,6 +57,7 @@ public sealed class HintKeyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void No_text_of_a_pane_or_a_page_spells_a_key_that_can_be_changed()
     {
         const string SpelledKey = @"(?<![\w{}])(a shows|[b-zB-Z0-9+] (shows|describes|takes|on an)"

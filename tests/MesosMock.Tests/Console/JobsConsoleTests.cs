@@ -4,6 +4,7 @@ using MesosMock.Tests.Judging;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The board counts the jobs, and leads to the lost and the repeated ones.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class JobsConsoleTests
 {
     private const string OneLost = @"jobs: \d+ finished, 1 lost";
@@ -11,6 +12,7 @@ public sealed class JobsConsoleTests
     private static readonly FrameworkTraits Dropping = new(Bug.DropsFailedWork, Purpose.Queue);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_service_has_no_line_of_jobs() =>
         Assert.DoesNotContain("jobs", new PlayedConsole().Press("f f").Wait(20).Screen);
 
@@ -89,7 +91,6 @@ public sealed class JobsConsoleTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_story_that_is_weak_for_a_lost_job_offers_the_form_at_the_deciding_field()
     {
         const string Hint = "V to set whether jobs are retried";
@@ -119,6 +120,7 @@ public sealed class JobsConsoleTests
     [Theory]
     [InlineData(JobHabit.GivesUpAtFailure, true)]
     [InlineData(JobHabit.CrashesAtFailure, false)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_exit_that_is_allowed_asks_for_no_fix(JobHabit habit, bool passes)
     {
         var console = Start(new JobDesign(habit).ToTraits());

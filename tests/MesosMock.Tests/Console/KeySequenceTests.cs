@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>The bytes of a terminal press only the key that was meant.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class KeySequenceTests
 {
     private const string Keypad = "0 1 2 3 4 5 6 7 8 9 . / * - + Enter = ,";
@@ -19,6 +20,7 @@ public sealed class KeySequenceTests
     [InlineData("\e[57427~\e[29~\e[E\e[55296u\e[99999999999u\e[0u\e[?5;1u\e[1uj", "j")]
     [InlineData("\e[99:67;6uj", "j")] // Ctrl-Shift-C
     [InlineData("\e3u", "Esc 3 u")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_sequence_presses_its_key(string bytes, string keys)
     {
         using var console = new HeadlessConsole();
@@ -45,7 +47,6 @@ public sealed class KeySequenceTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Of_all_private_codes_only_those_of_the_keypad_press_keys()
     {
         using var console = new HeadlessConsole();
@@ -67,6 +68,7 @@ public sealed class KeySequenceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_field_gets_the_keypad_but_no_shortcut_and_no_media_key()
     {
         using var console = new HeadlessConsole();
@@ -89,7 +91,7 @@ public sealed class KeySequenceTests
         Assert.Contains(pane, console.Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("1", 30, true)]
     [InlineData("3", 30, true)]
     [InlineData("?", 30, true)]

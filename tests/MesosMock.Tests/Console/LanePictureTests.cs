@@ -3,6 +3,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The picture at the top of the Timeline, without colour.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class LanePictureTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -18,6 +19,7 @@ public sealed class LanePictureTests
     [InlineData(
         Bug.NeverResubscribes, "master failover", @"stream +━+\?{20,} +disconnected for 40 s")]
     [InlineData(Bug.None, "fault add task.crash-loop", @"(✖[·▒━]*){3,} +FAILED \d+ times")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_picture_shows_what_has_followed_a_failure(Bug bug, string line, string pattern)
     {
         var console = new PlayedConsole(bug: bug);
@@ -83,6 +85,7 @@ public sealed class LanePictureTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_cursor_of_the_list_marks_its_moment_under_the_failure()
     {
         var console = new PlayedConsole();
@@ -109,7 +112,7 @@ public sealed class LanePictureTests
         Assert.Matches("▸.* action +tasks force", opened);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(40, 10)]
     [InlineData(40, 18)]
     [InlineData(61, 15)]

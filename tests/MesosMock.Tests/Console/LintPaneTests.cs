@@ -4,6 +4,7 @@ using MesosMock.Simulation.Lint;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests the Lint pane, and the console's other places that show findings.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class LintPaneTests : IDisposable
 {
     private readonly KeptJournal _journal = new();
@@ -23,6 +24,7 @@ public sealed class LintPaneTests : IDisposable
     public void Dispose() => _console?.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Without_findings_only_the_lint_pane_mentions_the_linter()
     {
         var console = Open();
@@ -98,6 +100,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_status_line_counts_new_lint_findings()
     {
         var console = Open();
@@ -121,7 +124,7 @@ public sealed class LintPaneTests : IDisposable
                 .Select(entry => JournalTrail.ToneOf(entry)));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("4", "Enter", false)]
     [InlineData("4", "e", false)]
     [InlineData("2", "e", true)]
@@ -154,7 +157,7 @@ public sealed class LintPaneTests : IDisposable
         Assert.Contains("press l for the evidence; remedy: Give each launch a new task id", screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("l")]
     [InlineData("Enter", "l")]
     [InlineData("e", "l")]
@@ -207,7 +210,6 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_Lint_pane_works_on_the_smallest_terminal_and_counts_dropped_findings()
     {
         var offer = _shop.Offers.First();
@@ -225,7 +227,7 @@ public sealed class LintPaneTests : IDisposable
         Assert.Contains("1,000", console.Press("Esc", "a").Screen().Split('\n')[2]);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("9")]
     [InlineData("9", "Enter")]
     [InlineData("8")]
@@ -242,6 +244,7 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_CSV_export_of_lint_findings_has_their_message_even_if_the_pane_omits_it()
     {
         CallWithoutStreamId(_shop);

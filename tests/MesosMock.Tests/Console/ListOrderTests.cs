@@ -3,9 +3,11 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Tests.Console;
 
 /// <summary>What Agents, Tasks and Offers show first, and where their cursors stay.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ListOrderTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Names_are_ordered_with_their_numbers_by_value()
     {
         string[] ordered =
@@ -41,7 +43,6 @@ public sealed class ListOrderTests
         new BoardConsole(new(3)).Press("3").Screen);
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void All_agents_have_a_bar_for_their_memory_or_none_has()
     {
         var console = new BoardConsole(new(3)).Act("agents add").Press("3");
@@ -87,6 +88,7 @@ public sealed class ListOrderTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_click_on_an_ended_offer_leaves_the_cursor_there()
     {
         const int FirstEndedRow = 7;
@@ -97,7 +99,7 @@ public sealed class ListOrderTests
         Assert.Matches("▸.* accepted", console.Wait(1).Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("1")]
     [InlineData("1 Right")]
     [InlineData("4")]

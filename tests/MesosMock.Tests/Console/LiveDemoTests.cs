@@ -3,9 +3,11 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The demo's console screen can be understood without an explanation.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class LiveDemoTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Tasks_stay_on_the_console_board_while_a_new_master_does_not_know_them()
     {
         var console = new PlayedConsole(120, 35);
@@ -36,7 +38,7 @@ public sealed class LiveDemoTests
         Assert.Equal(0, cluster.Cluster.View.UnknownTaskCount);
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData("master failover", "fail the master over")]
     [InlineData("agents kill agent(S1)", "kill agent S1")]
     [InlineData("agents restart all --down 9s", "restart 3 agents, down 9s")]
@@ -89,6 +91,7 @@ public sealed class LiveDemoTests
     [InlineData("conn.silent", 130, 0)]
     [InlineData("conn.reset", 10, 0)]
     [InlineData("conn.reset --every 1m", 70, 1)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_fault_is_shown_as_active_until_it_expires(string fault, int seconds, int count)
     {
         var run = new HandRun();

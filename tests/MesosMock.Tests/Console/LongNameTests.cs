@@ -3,12 +3,14 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Long names give way to the message of a line.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class LongNameTests
 {
     private const string Framework = "python3 jobs/word_count.py --master mesos --parallel 4 a.txt";
     private const string Work = "production-europe-west-work-0-checkout-service-main";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_steps_of_a_story_keep_their_message_and_the_part_of_an_id_that_differs() =>
         Assert.Matches("told pyth.*txt: 1 task FAILED: .*work-0", Fail(width: 80).Screen);
 
@@ -17,6 +19,7 @@ public sealed class LongNameTests
         Assert.Matches(@"still missing: .*work-0", Fail(width: 80).Screen);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_board_and_the_list_of_tasks_keep_the_part_of_an_id_that_differs()
     {
         var console = Fail(width: 80);

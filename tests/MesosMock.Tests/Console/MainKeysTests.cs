@@ -3,11 +3,13 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests that a console key triggers the same kind of action in every pane.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class MainKeysTests
 {
     private static readonly MainKey[] All = [.. MainKeys.Groups.SelectMany(group => group.Keys)];
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_first_page_of_the_help_has_the_first_keys_and_the_legend_on_a_small_screen()
     {
         var console = new PlayedConsole(80, 24).Press("?");
@@ -36,7 +38,7 @@ public sealed class MainKeysTests
         }
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("Right 3 K y", "agents kill agent(S1)")]
     [InlineData("Right 4 K y", "agents kill agent(S1)")]
     [InlineData("Right 3 f d", "tasks force task(work-1.2) DROPPED")]
@@ -66,7 +68,7 @@ public sealed class MainKeysTests
         Assert.StartsWith($"offers rescind {selector}", Assert.Single(console.Lines));
     }
 
-    [SampledTheory(3)]
+    [Theory]
     [InlineData("d", "Id:            work-0.1")]
     [InlineData("4 d", "Id:            work-0.1")]
     [InlineData("/ c K y", "nothing matches the filter")]
@@ -105,6 +107,7 @@ public sealed class MainKeysTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Only_lists_have_keys_in_a_menu_since_no_other_menu_shows_them()
     {
         var app = new PlayedConsole().Terminal.App;

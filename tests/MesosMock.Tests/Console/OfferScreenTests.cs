@@ -4,9 +4,11 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>What an 80x24 screen says of answered offers, missing offers and refused launches.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class OfferScreenTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_agent_card_side_panel_and_describe_view_say_why_no_offer_is_sent()
     {
         var world = new OfferWorld("cpus:4;mem:4096;gpus:2");
@@ -54,7 +56,7 @@ public sealed class OfferScreenTests
         Assert.DoesNotContain("refused", world.Press());
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData("launch", "accepted after 250 ms, 0 s ago launched web-0; filtered for 5 s")]
     [InlineData("decline", "declined after 250 ms, 0 s ago filtered for 5 min")]
     [InlineData("offers rescind offer(O0)", "rescinded after 250 ms")]
@@ -78,6 +80,7 @@ public sealed class OfferScreenTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void If_an_offer_is_already_answered_the_console_suggests_rescinding_the_next()
     {
         var world = new OfferWorld();

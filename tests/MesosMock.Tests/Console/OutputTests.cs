@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>The framework's output beside the cluster's events.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class OutputTests
 {
     private readonly PlayedConsole _console = new(width: 100, height: 40);
@@ -9,6 +10,7 @@ public sealed class OutputTests
     private string FirstTask => _console.Run.Cluster.View.Frameworks[0].Tasks[0].Id.Value;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_timeline_puts_the_lines_between_the_calls_and_events_that_they_came_with()
     {
         Print("before it");
@@ -75,7 +77,7 @@ public sealed class OutputTests
         Assert.Matches("TEXT.*\n.▸ [0-9:.]+ late 0 ", screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("word ")]
     [InlineData("x")]
     [InlineData("語")]
@@ -96,6 +98,7 @@ public sealed class OutputTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_short_name_finds_the_lines_with_its_id_and_they_stay_as_they_were_written()
     {
         Print("other", "shop_web.instance-3f2a9c1e-7b4d-11ee-b962-0242ac120002._app.1 up");

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>Which actions ask for confirmation, and that they hit the intended targets.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class QuestionTests
 {
     [SampledTheory(1)]
@@ -8,6 +9,7 @@ public sealed class QuestionTests
     [InlineData("all")]
     [InlineData("--mode one")]
     [InlineData("say \"no\" \\ more")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_ERROR_message_typed_in_the_console_goes_only_to_the_selected_framework(
         string text)
     {
@@ -48,7 +50,7 @@ public sealed class QuestionTests
         Assert.Contains("✖ agent S0 is", console.Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("tasks kill all")]
     [InlineData("tasks kill task:web-*")]
     [InlineData("tasks kill task(web-1,web-2)")]
@@ -61,7 +63,7 @@ public sealed class QuestionTests
         Assert.Equal(line, Assert.Single(console.Press("y").Answers).Line);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("tasks kill task:web-1")]
     [InlineData("tasks kill task(id=web-1,framework=demo)")]
     [InlineData("agents restart all")]
@@ -153,6 +155,7 @@ public sealed class QuestionTests
     [SampledTheory(1)]
     [InlineData("u", "FAILED")]
     [InlineData("f", "RUNNING")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_force_state_menu_preselects_the_task_state_that_was_forced_last(
         string last, string expected)
     {

@@ -4,12 +4,14 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The sliders of the Ratios pane: the actions that they send, and what they
 /// show.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class RatiosPaneTests
 {
     private static readonly int StagingRow =
         RatioRow.All.IndexOrEnd(row => row.Key == "delay_task_staging");
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_t_key_makes_the_last_ratio_change_temporary()
     {
         using var console = new DrivenConsole().Press("6", "Right", "Right", "t", "Enter");
@@ -60,7 +62,7 @@ public sealed class RatiosPaneTests
         Assert.Equal(0, console.Cluster.Cluster.View.Ratios.RatioTaskFailed);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(false, "30x", "ratio set task_failed=0.01 for 30x then=0 --every 10s")]
     [InlineData(true, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
     public void A_mistyped_duration_for_a_temporary_ratio_leaves_the_ratios_unchanged(
@@ -142,6 +144,7 @@ public sealed class RatiosPaneTests
     [SampledTheory(1)]
     [InlineData(10)]
     [InlineData(40)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Undoing_a_temporary_ratio_at_any_time_restores_the_earlier_value(int seconds)
     {
         using var console = new DrivenConsole().Press("6", "Enter").Type("50").Press("Enter");
@@ -244,6 +247,7 @@ public sealed class RatiosPaneTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_plus_key_raises_a_task_outcome_ratio_at_the_cost_of_the_others()
     {
         using var console = new DrivenConsole().Press("6", "x", "o", "Down", "+");

@@ -3,10 +3,10 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests that the console's screens can be understood without the manual.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ReadableScreenTests
 {
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Console_tabs_are_whole_words_or_folded_at_every_terminal_width()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);
@@ -32,6 +32,7 @@ public sealed class ReadableScreenTests
     [InlineData("4 d", "Name: {10}web-1.*State: {9}RUNNING.*Resources: {5}cpus.*Events:")]
     [InlineData("7 d", "Event: {9}UPDATE.*Tasks: {9}web-2.*Events:.*ACKNOWLEDGE")]
     [InlineData("4 f f 8 d", "Kind: {10}.*What: {10}.*Events:")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_describe_view_of_the_console_shows_aligned_fields_and_then_events(
         string keys, string pattern)
     {
@@ -85,6 +86,7 @@ public sealed class ReadableScreenTests
     [InlineData("2", "flawed .* unknown to master +3 ")]
     [InlineData("3", "task  work-0.1 RUNNING, unknown to master")]
     [InlineData("4", "(?s)(unknown to master +flawed.*){3}")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void After_a_failover_console_lists_keep_rows_the_new_master_does_not_know_yet(
         string pane, string pattern)
     {

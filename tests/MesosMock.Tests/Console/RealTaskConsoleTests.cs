@@ -1,9 +1,11 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>The console marks real tasks, and shows what they write.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class RealTaskConsoleTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_board_marks_a_real_task_and_says_that_it_is_paused()
     {
         using var console = new HeadlessConsole(100, 30);
@@ -68,6 +70,7 @@ public sealed class RealTaskConsoleTests
     [InlineData(1, null, null, "0 for its output, or . to replay")]
     [InlineData(null, "its port is in use", null, "0 for its output")]
     [InlineData(null, null, "(Pdb)", "0 o to type a command")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_hint_leads_to_the_output_of_the_framework_and_not_of_the_selected_task(
         int? exitCode, string? cause, string? prompt, string hint)
     {

@@ -4,6 +4,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Ctrl-R asks before it discards a failure that no export has.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ResetQuestionTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -12,6 +13,7 @@ public sealed class ResetQuestionTests
     [InlineData(Bug.None, 0, false)]
     [InlineData(Bug.None, 30, true)]
     [InlineData(Bug.IgnoresFailed, 0, true)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Only_a_failed_or_weak_story_needs_the_question(Bug bug, int outage, bool asks)
     {
         var console = new PlayedConsole(bug: bug);
@@ -28,7 +30,7 @@ public sealed class ResetQuestionTests
         Assert.Equal(["cluster reset"], console.Lines);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(0, true)]
     [InlineData(null, false)]
     public void An_export_covers_its_story_or_all_of_them(int? story, bool asks)
@@ -62,6 +64,7 @@ public sealed class ResetQuestionTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_letter_for_a_menu_of_the_old_cluster_does_not_hit_the_fresh_one()
     {
         var console = new PlayedConsole().Press("x");

@@ -3,6 +3,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests the console of a mock that runs the framework.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SchedulerConsoleTests
 {
     private const string Frame = "at com.example.scheduler.tasks.TaskTracker.onStatusUpdate()";
@@ -27,6 +28,7 @@ public sealed class SchedulerConsoleTests
     public SchedulerConsoleTests() => Show(Running);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_shows_the_last_output_and_exit_code_of_a_crashed_scheduler()
     {
         Crash();
@@ -138,7 +140,7 @@ public sealed class SchedulerConsoleTests
         Assert.Equal(isOneStory ? _console.Run.Stories[0].Sequence : null, source.Story);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(".", "scheduler replay")]
     [InlineData("P r", "scheduler restart")]
     [InlineData("P k", "scheduler kill")]
@@ -159,6 +161,7 @@ public sealed class SchedulerConsoleTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_scheduler_replay_asks_before_it_discards_a_cluster_where_nothing_failed()
     {
         _console.Run.Act("agents add 1", 20);
@@ -195,6 +198,7 @@ public sealed class SchedulerConsoleTests
     [InlineData("2027-01-02 14:03:07,120 INFO hello", false)]
     [InlineData("I0102 14:03:07.120000 17 sched.cpp:1] hello", false)]
     [InlineData("the operator has planned the next window for 14:03:07", true)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_output_has_the_time_of_the_cluster_unless_it_has_its_own(
         string text, bool hasColumn)
     {

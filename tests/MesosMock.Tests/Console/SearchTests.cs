@@ -1,9 +1,11 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>The console's search keys n and N, in lists and in texts.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SearchTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_N_key_goes_to_the_next_row_that_matches_the_last_search_text()
     {
         var console = OfAgents(5).Press("3", "/").Type("agent-2").Press("Enter", "Escape", "n");
@@ -39,6 +41,7 @@ public sealed class SearchTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_log_view_of_the_console_can_be_searched()
     {
         using var console = new HeadlessConsole(100, 30);

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>A ratio from the Ratios pane hits services as the board's key does.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ServiceRatioTests
 {
     [Theory]
@@ -10,6 +11,7 @@ public sealed class ServiceRatioTests
     [InlineData("6 x o")]
     [InlineData("6 x p s")]
     [InlineData("6 Down Enter 1 0 0 Enter")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Each_way_to_set_a_ratio_hits_services(string keys)
     {
         var console = new PlayedConsole().Press(keys).Wait(60);
@@ -36,6 +38,7 @@ public sealed class ServiceRatioTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_pane_says_that_the_action_alone_hits_only_jobs_and_Enter_adds_the_services()
     {
         var console = new PlayedConsole();

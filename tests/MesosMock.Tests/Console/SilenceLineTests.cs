@@ -3,6 +3,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The line of a silent framework asks whether it is in a debugger.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SilenceLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -11,6 +12,7 @@ public sealed class SilenceLineTests
         "silent for 7 s; in a debugger? press A to turn the time limits off";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void After_5_s_the_line_offers_a_key_that_turns_the_limits_off()
     {
         var console = new PlayedConsole();
@@ -122,6 +124,7 @@ public sealed class SilenceLineTests
     [InlineData("frameworks silence all")]
     [InlineData("frameworks silence all --max 1")]
     [InlineData("time stop")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_framework_that_the_mock_holds_up_is_not_called_silent(string action)
     {
         var console = new PlayedConsole();
@@ -153,6 +156,7 @@ public sealed class SilenceLineTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_line_says_when_the_process_is_stopped_unless_the_mock_has_paused_it()
     {
         var console = new PlayedConsole();

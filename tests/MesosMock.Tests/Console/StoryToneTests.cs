@@ -3,11 +3,13 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>What the panel of stories says before a verdict, and whose times it gives.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class StoryToneTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_story_shows_the_time_left_and_is_red_only_once_that_is_over()
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
@@ -40,6 +42,7 @@ public sealed class StoryToneTests
     [Theory]
     [InlineData(Bug.None, 25, @"^recovered after \d\.\d s, and again within [01]\.\d s")]
     [InlineData(Bug.WaitsForUnreachable, 8, @"^recovered [01]\.\d s after the undo")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_time_until_the_user_heals_is_not_counted_as_the_frameworks(
         Bug bug, int seconds, string pattern)
     {

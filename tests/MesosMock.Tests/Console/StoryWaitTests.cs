@@ -4,9 +4,11 @@ using MesosMock.Tests.Lint;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Each wait says what it waits for, for how long, and which key ends it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class StoryWaitTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_key_of_a_partitions_wait_ends_it()
     {
         var console = new PlayedConsole().Press("c").Wait(19);
@@ -16,7 +18,7 @@ public sealed class StoryWaitTests
         Assert.Contains("✓ pass", console.Press("u").Wait(12).Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("agents partition agent({agent})", "S0 returns in 0:45, or now if you press F")]
     [InlineData(
         "agents partition agent({agent}) --detect 40s",
@@ -68,6 +70,7 @@ public sealed class StoryWaitTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_calm_time_counts_down()
     {
         var console = new PlayedConsole().Press("f f").Wait(9);
@@ -96,7 +99,7 @@ public sealed class StoryWaitTests
         Assert.DoesNotContain("press u to undo", Pass(console, 60));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(0, false)]
     [InlineData(20, true)]
     public void A_replay_is_offered_after_an_edit_only_for_a_failure_that_came_before_it(

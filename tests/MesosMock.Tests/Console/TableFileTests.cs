@@ -4,9 +4,11 @@ using System.Text.Json;
 namespace MesosMock.Tests.Console;
 
 /// <summary>Tests saving the console's lists as files.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class TableFileTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_W_key_exports_the_listed_rows_of_a_console_table_as_CSV()
     {
         var write = Written(Console().Press("3", "/").Type("agent-1").Press("Enter", "w", "Enter"));
@@ -65,6 +67,7 @@ public sealed class TableFileTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_table_export_refuses_file_types_other_than_CSV_and_JSONL() => Assert.Contains(
         "unknown file type; use .csv or .jsonl",
         Console().Press("3", "w").Type("a.txt").Press("Enter").Screen());

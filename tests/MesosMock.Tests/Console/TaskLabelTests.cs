@@ -3,6 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Tests.Console;
 
 /// <summary>A task is shown by its name, with as much of its id as tells it apart.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class TaskLabelTests : IDisposable
 {
     private const string Api = "afe87159-7b4d-41ee-b962-0242ac120002";
@@ -37,6 +38,7 @@ public sealed class TaskLabelTests : IDisposable
     [InlineData("web-1.3", "web", "web-1.3")]
     [InlineData($"prod_db.instance-{Api}._app.1", "db.prod", "db.afe87159.1")]
     [InlineData("ct:1420843781398:0:backup:", "ChronosTask:backup", "backup.843781398.0")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_label_adds_the_name_only_if_the_id_does_not_say_it(
         string id, string name, string label) => Assert.Equal(label, new TaskLabel(id, name).Text);
 
@@ -67,7 +69,7 @@ public sealed class TaskLabelTests : IDisposable
         Assert.Contains("demo sent KILL for 4 web, 1 api (6 times)", _console.Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("1", "api afe8")]
     [InlineData("W", "fail task api afe8")]
     [InlineData("8", "UPDATE api afe8 TASK_FAILED")]
@@ -133,7 +135,7 @@ public sealed class TaskLabelTests : IDisposable
         Assert.Equal(shown, OlderMockText.PutLabels(recorded, id => labels.Of([id])[0]));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void The_timeline_labels_the_task_in_the_effect_of_an_action(bool isOlderMock)
@@ -173,6 +175,7 @@ public sealed class TaskLabelTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_timeline_labels_all_replicas_alike()
     {
         Act("tasks force task:web FAILED");
@@ -209,6 +212,7 @@ public sealed class TaskLabelTests : IDisposable
     [InlineData("api afe8")]
     [InlineData("task:=api")]
     [InlineData(Api)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Traffic_finds_a_task_by_its_name_or_its_id(string filter)
     {
         var traffic = new FakeTraffic();
@@ -244,7 +248,6 @@ public sealed class TaskLabelTests : IDisposable
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_timeline_finds_a_task_by_its_name()
     {
         Act("tasks force task:api FAILED");

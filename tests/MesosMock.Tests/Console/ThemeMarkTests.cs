@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary>The marks of a theme apply on the whole screen.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ThemeMarkTests
 {
     private const string Greek = """
@@ -16,6 +17,7 @@ public sealed class ThemeMarkTests
         """;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Every_pane_has_the_marks_of_the_theme()
     {
         var console = new PlayedConsole(120, 35, agents: 5, theme: Load(Greek));
@@ -32,7 +34,7 @@ public sealed class ThemeMarkTests
         Assert.All("μρχφλυα", mark => Assert.Contains(mark, screens));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(3)]
     [InlineData(12)]
     [InlineData(24)]
@@ -47,7 +49,7 @@ public sealed class ThemeMarkTests
         Assert.Contains('φ', console.Screen);
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData("+", "+")]
     [InlineData("𝐀", "𝐀")]
     [InlineData("", " ")]
@@ -63,6 +65,7 @@ public sealed class ThemeMarkTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Filters_and_copies_have_the_default_marks()
     {
         var console = new BoardConsole(new(3), theme: Load(Greek)).Act("agents kill agent(S1)");

@@ -4,6 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Tests.Console;
 
 /// <summary>What the Traffic pane shows of calls and events.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class TrafficPaneTests : IDisposable
 {
     private readonly FakeTraffic _traffic = new();
@@ -21,6 +22,7 @@ public sealed class TrafficPaneTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_Traffic_pane_shows_which_task_each_call_or_event_is_about()
     {
         var screen = _console.Screen();
@@ -31,7 +33,7 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Matches("ACKNOWLEDGE +marathon +web-2 +202", ShowAcknowledgement().Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("{\"type\": \"ACCEPT\", \"framework_id\": {\"value\": \"ID\"}, \"accept\": 1}", "")]
     [InlineData("{", "stream-0")]
     public void The_Traffic_pane_attributes_a_refused_call_to_its_framework(
@@ -71,7 +73,7 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Matches(@"(?s)in .*555.*\n.*out .*777", _console.Screen());
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("type:UPDATE", "1 of 2")]
     [InlineData("code:400", "1 of 2")]
     [InlineData("size:>100", "1 of 2")]
@@ -121,6 +123,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_JSON_of_a_message_in_the_Traffic_pane_can_be_collapsed()
     {
         _console.Press("Enter");
@@ -150,7 +153,7 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Contains("000000  7b", _console.Press("Enter", "Tab", "Tab").Screen());
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData("{\"framework_id\": {\"value\": \"f\"}, \"type\": \"ACEPT\"}", "ACEPT")]
     [InlineData("{\"a\": {\"type\": \"NO\"}, \"type\": \"KILL\", \"kill\": {", "KILL")]
     [InlineData("[\"type\"]", "(unreadable)")]
@@ -199,6 +202,7 @@ public sealed class TrafficPaneTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_Traffic_pane_renders_a_long_message_body_only_on_request()
     {
         _traffic.Add(new TrafficRecord

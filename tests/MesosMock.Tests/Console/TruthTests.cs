@@ -4,9 +4,11 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The console names the real causes of failures, and does not show a dropped call or
 /// event as delivered.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class TruthTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_shows_cause_and_history_of_a_task_killed_after_a_partition()
     {
         var console = new PlayedConsole(140, 40).Press("c").Wait(9).Press("u").Wait(2);
@@ -35,6 +37,7 @@ public sealed class TruthTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_Traffic_pane_merges_acks_marks_faults_and_can_hide_heartbeats()
     {
         var console = new HeadlessConsole(140, 30);
@@ -62,6 +65,7 @@ public sealed class TruthTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_timeline_summarises_an_action_on_many_agents_in_a_few_rows()
     {
         var console = new PlayedConsole(120, 40, agents: 200);

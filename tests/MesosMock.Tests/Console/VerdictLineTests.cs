@@ -6,6 +6,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>A verdict is one plain line, with the word that the results use.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class VerdictLineTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -28,6 +29,7 @@ public sealed class VerdictLineTests
     [InlineData(Bug.IgnoresFailed, Fail, 130, "✖ fail: 1 task still missing: work-0")]
     [InlineData(Bug.None, "master failover", 2, "◐ pending: a master leads in 0:03")]
     [InlineData(Bug.None, "master failover", 40, "✓ pass: recovered, 3 of 3 running")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_screen_and_the_results_have_the_same_word_and_reason(
         Bug bug, string action, int seconds, string line)
     {
@@ -114,6 +116,7 @@ public sealed class VerdictLineTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Every_claim_of_every_check_keeps_its_words()
     {
         var claims =

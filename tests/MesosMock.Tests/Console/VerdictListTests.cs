@@ -4,6 +4,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Console;
 
 /// <summary>How verdicts stay in sight: in the header, in the panel, and in the table.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class VerdictListTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -11,7 +12,6 @@ public sealed class VerdictListTests
     private const string Pinned = "(?s)press W for all.*earlier: +✖ fail: 1 task still missing";
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_failure_stays_in_the_panel_behind_later_passes_until_it_is_opened()
     {
         var console = FailAndPass(passes: 6);
@@ -26,6 +26,7 @@ public sealed class VerdictListTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_pass_folds_to_one_row_once_there_was_time_to_read_it()
     {
         var console = new PlayedConsole();
@@ -47,7 +48,7 @@ public sealed class VerdictListTests
         Assert.DoesNotContain("undo all failures", console.Press("W").Screen);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(CheckState.Playing, true)]
     [InlineData(CheckState.Unclear, true)]
     [InlineData(CheckState.Pass, false)]
@@ -101,6 +102,7 @@ public sealed class VerdictListTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_new_story_does_not_take_the_cursor_of_the_table()
     {
         var console = new PlayedConsole();

@@ -3,6 +3,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Console;
 
 /// <summary>A name takes the same room on the screen as an ASCII name of as many columns.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class WideTextTests
 {
     public static TheoryData<string, string> Names => new()
@@ -15,6 +16,7 @@ public sealed class WideTextTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Names))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Names_shift_nothing_on_cards_rows_tiles_and_cells(string name, string ascii)
     {
         foreach (var agents in new[] { 3, 12, 24, 200 })
@@ -26,7 +28,7 @@ public sealed class WideTextTests
             new BoardConsole(new(agents, prefix: prefix)).Press("Down Down").Screen;
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("订", "QQ", 2, 120)]
     [InlineData("q\u0301", "Q", 30, 80)]
     public void Names_shift_nothing_in_panes_and_dialogs(
@@ -61,7 +63,7 @@ public sealed class WideTextTests
         }
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("tasq\u0301.toml", "tasq\u0301.toml")]
     [InlineData("บริการที่-1", "บริการที่-1")]
     [InlineData("qend\e[D\e[D\e[D\u0301-", "q\u0301-end")]
@@ -88,6 +90,7 @@ public sealed class WideTextTests
     [Theory]
     [InlineData("订单服务订单服务-1", "订单…务-1")]
     [InlineData("🚀🚀🚀🚀🚀🚀-1", "🚀🚀…🚀-1")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_cut_id_keeps_its_end_and_splits_no_character(string id, string expected) =>
         Assert.Equal(expected, IdText.FitAmong(id, 10, []));
 

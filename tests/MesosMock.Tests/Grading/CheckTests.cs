@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>Each check of <c>grade</c> fails a framework with the matching bug, and passes one
 /// without it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class CheckTests
 {
     private static readonly Dictionary<Bug, string> OfServices = new()
@@ -67,7 +68,6 @@ public sealed class CheckTests
 
     [Theory]
     [MemberData(nameof(Bugs))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_framework_bug_fails_the_expected_grading_checks_and_no_others(Bug bug)
     {
         var grade = await RunAsync(new(bug), Plain() with { Jobs = 8 });
@@ -77,6 +77,7 @@ public sealed class CheckTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Bugs))]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_framework_bug_fails_the_first_grading_check_that_is_meant_to_find_it(
         Bug bug)
     {
@@ -113,7 +114,6 @@ public sealed class CheckTests
     [Theory]
     [InlineData(1, true)]
     [InlineData(2, false)]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_service_passes_all_grading_checks_without_an_error_or_a_warning(
         int seed, bool isPartitionAware)
     {
@@ -135,7 +135,6 @@ public sealed class CheckTests
     [Theory]
     [InlineData("")]
     [InlineData("a, b) \"{task}\" 😀")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Grading_checks_work_with_any_framework_name_and_task_names(string name)
     {
         var grade = await RunAsync(new() { Name = name, TaskName = name }, Plain());
@@ -144,7 +143,6 @@ public sealed class CheckTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_service_passes_quick_grading_with_each_of_twenty_seeds()
     {
         foreach (var seed in Enumerable.Range(1, 20))
@@ -155,7 +153,7 @@ public sealed class CheckTests
         }
     }
 
-    [SampledTheory(3)]
+    [Theory]
     [InlineData(Bug.RelaunchesWhenSubscribed, "stream-closed", "twice", "work-2 finished twice")]
     [InlineData(Bug.IgnoresLost, "task-lost", "lost", "work-0 did not finish")]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought", "lost", "did not finish")]
@@ -195,7 +193,7 @@ public sealed class CheckTests
         Assert.Equal(isQuoted, judged.Sentence.Contains("it wrote last: TypeError"));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.IgnoresGoneByOperator, "agent-gone", "work-0 did not run again: 2 tasks "
         + "running, not 3; waited for 2m; meanwhile 5 OFFERS, 0 ACCEPT, 0 REVIVE, 0 RECONCILE")]
     [InlineData(Bug.WaitsForUnreachable, "agent-returns",
@@ -219,6 +217,7 @@ public sealed class CheckTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_printed_definitions_of_the_grading_checks_match_the_golden_file()
     {
         var plan = new GradePlan(GradeCluster.Load(null, null).Settings!.Server, []);
@@ -242,6 +241,7 @@ public sealed class CheckTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Each_embedded_grading_check_file_is_in_the_check_catalogue() => Assert.Equal(
         typeof(Check).Assembly.GetManifestResourceNames()
             .Where(name => name.StartsWith("Checks/", StringComparison.Ordinal))
@@ -250,7 +250,6 @@ public sealed class CheckTests
         CheckCatalogue.All.Select(check => check.Id).Order());
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Each_grading_check_can_be_printed_as_a_valid_scenario_file()
     {
         foreach (var check in CheckCatalogue.All)
@@ -281,6 +280,7 @@ public sealed class CheckTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_manual_lists_the_plain_grading_checks_of_the_check_catalogue()
     {
         var rows = Plain().Checks.Select(check =>

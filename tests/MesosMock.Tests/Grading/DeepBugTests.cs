@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>Tests that <c>grade</c> finds framework bugs that show only with two simultaneous
 /// failures, or a crash at a particular moment.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class DeepBugTests
 {
     public const Bug First = Bug.SavesLaunchAfterAccept;
@@ -64,7 +65,6 @@ public sealed class DeepBugTests
 
     [Theory]
     [MemberData(nameof(Bugs))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_subtle_framework_bug_fails_a_check_of_the_full_grading_profile(Bug bug)
     {
         var purpose = OfJobs.Contains(bug) ? Purpose.Batch : Purpose.Service;
@@ -75,6 +75,7 @@ public sealed class DeepBugTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_seeded_framework_bugs_that_no_grading_check_finds_are_listed() => Assert.Equal(
         [Bug.RerunsJobFinishedWhileAway],
         Enum.GetValues<Bug>().Where(bug => bug >= First).Except(Found.Keys));
@@ -89,7 +90,7 @@ public sealed class DeepBugTests
             string.Join('\n', GradeText.Explain(grade, grade.Checks[0], grade.Causes[0])));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.StopsLaunchingAfterReconnect, "stream-closed lost")]
     public async Task A_check_of_the_quick_profile_ends_with_one_more_failed_task(
@@ -104,7 +105,6 @@ public sealed class DeepBugTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_framework_that_never_replaces_a_failed_task_is_blamed_for_that_once()
     {
         var grade = await RunAsync(new(Bug.IgnoresFailed), Quick());
@@ -113,7 +113,7 @@ public sealed class DeepBugTests
         Assert.Contains(JudgementText.CanLaunch, grade.Checks[1].Unverified);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(true, "scheduler-restart lost")]
     [InlineData(false, "scheduler-restart n/a")]
     public async Task The_quick_profile_restarts_only_a_framework_that_has_a_place_for_its_state(
@@ -127,10 +127,11 @@ public sealed class DeepBugTests
     [UnixTheory]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.TearsDownAtSigterm, "down-sigterm dead")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_framework_must_keep_its_tasks_at_SIGTERM(Bug bug, string expected) =>
         Assert.Equal(expected, NotPassed(await RunAsync(new(bug), Only("down-sigterm"))));
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.None, "")]
     [InlineData(Bug.NeverReconciles, "twice-failover weak, down-failover weak")]
     public async Task A_check_with_a_failover_expects_what_the_plain_failover_expects(

@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>Behaviour that a grade allows for a framework design does not excuse a bug that
 /// resembles it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class DesignLimitTests
 {
     private const string Cut = "agents partition agent({agent}) --detect 1s --return-after never";
@@ -14,6 +15,7 @@ public sealed class DesignLimitTests
     [InlineData(Design.Task, Purpose.Batch, 1)]
     [InlineData(Design.Gang, Purpose.Batch, 3)]
     [InlineData(Design.Gang, Purpose.Service, 3)]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Grading_infers_gang_size_only_from_live_tasks_that_the_framework_kills(
         Design design, Purpose purpose, int size)
     {
@@ -35,7 +37,7 @@ public sealed class DesignLimitTests
         Assert.Equal(isTwice, run.CompareWith(new(work, 0), "job") is not null);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(false, "pass")]
     [InlineData(true, "twice")]
     public async Task To_pass_grading_a_rolling_update_must_kill_the_older_copy_of_a_task(
@@ -48,7 +50,7 @@ public sealed class DesignLimitTests
         Assert.Equal(word, await WordAsync(traits, check));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Add, Cut, "pass")]
     [InlineData(Cut, Add, "twice")]
     public async Task Grading_counts_a_launch_as_a_duplicate_not_scale_up_if_a_task_is_cut_off(
@@ -81,6 +83,7 @@ public sealed class DesignLimitTests
     [SampledTheory(1)]
     [InlineData(60, 1, "pass")]
     [InlineData(5, 60, "slow")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_late_relaunch_is_graded_slow_unless_the_task_was_unreachable(
         double wait, double lateness, string word)
     {
@@ -96,7 +99,6 @@ public sealed class DesignLimitTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_grading_check_waits_equally_long_for_a_relaunch_whatever_ran_before_it()
     {
         var traits = new FrameworkTraits(Bug.WaitsForUnreachable);
@@ -107,7 +109,7 @@ public sealed class DesignLimitTests
         Assert.Equal(alone.Checks[0].Duration, second.Checks[1].Duration);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(true, "weak")]
     [InlineData(false, "lost")]
     public async Task Waiting_for_an_unreachable_task_is_graded_weak_if_allowed_and_else_fails(
@@ -123,7 +125,7 @@ public sealed class DesignLimitTests
         Assert.Equal(word, await WordAsync(new(Bug.WaitsForUnreachable), check));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Design.Gang, "twice")]
     [InlineData(Design.Task, "n/a")]
     public async Task The_crash_on_KILL_check_gives_a_verdict_even_if_the_KILL_comes_early(

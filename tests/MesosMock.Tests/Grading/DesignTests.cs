@@ -3,6 +3,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 namespace MesosMock.Tests.Grading;
 
 /// <summary><c>grade</c> does not blame correct frameworks of common designs.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class DesignTests
 {
     internal static readonly Dictionary<string, FrameworkTraits> Designs = new()
@@ -33,7 +34,6 @@ public sealed class DesignTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_correct_framework_design_passes_the_quick_grading_profile(string name)
     {
         var grade = await GradeAsync(name, Quick());
@@ -43,7 +43,6 @@ public sealed class DesignTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task No_grading_check_fails_or_is_unclear_for_a_correct_framework_design(
         string name)
     {
@@ -71,6 +70,7 @@ public sealed class DesignTests
     [InlineData("patient", Bug.TakesUnreachableTaskAsKilled, "pending-flap twice")]
     [InlineData("patient", Bug.ReconcilesOnlyExplicitly, "down-task-returns twice")]
     [InlineData("slow start", Bug.IgnoresLost, "task-lost lost")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Each_framework_design_fails_the_expected_grading_check_if_it_has_a_bug(
         string name, Bug bug, string expected)
     {
@@ -79,7 +79,7 @@ public sealed class DesignTests
         Assert.Equal(expected, NotPassed(grade));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.None, "pass")]
     [InlineData(Bug.KeepsReplacedTasks, "twice")]
     public async Task Grading_lets_a_daemon_framework_launch_more_tasks_when_agents_are_added(
@@ -130,6 +130,7 @@ public sealed class DesignTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Grading_is_unclear_and_says_why_if_a_framework_kept_state_from_elsewhere()
     {
         var traits = new FrameworkTraits { Design = Design.Database, SharedStore = new() };

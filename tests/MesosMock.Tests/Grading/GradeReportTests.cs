@@ -8,6 +8,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>Tests the grade reports and baseline files of a framework whose name has special
 /// characters.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class GradeReportTests
 {
     private const string Name = "<script>]]>\"\u001b[2J\uFFFF%\n::error::x";
@@ -24,6 +25,7 @@ public sealed class GradeReportTests
     });
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task The_grade_summary_lists_the_worst_first_with_evidence_and_a_rerun_command()
     {
         string[] lines = [.. GradeText.Summary(await Mixed.Value)];
@@ -107,7 +109,6 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_evidence_and_red_bars_of_a_grade_report_show_the_tasks_that_run_twice()
     {
         var grade = await RunAsync(new(Bug.KeepsReplacedTasks), Only("agent-returns"));
@@ -120,7 +121,6 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_HTML_grade_report_always_stays_below_55_kilobytes_per_check()
     {
         var grade = await Mixed.Value;
@@ -165,7 +165,6 @@ public sealed class GradeReportTests
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData("lost", 0)]
     [InlineData("dead", 0)]
     [InlineData("fail", 0)]
@@ -181,6 +180,7 @@ public sealed class GradeReportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Rewriting_a_baseline_file_keeps_its_notes_and_entries_for_skipped_checks()
     {
         var grade = await Mixed.Value with
@@ -217,7 +217,6 @@ public sealed class GradeReportTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Grade_writes_the_output_of_the_framework_to_one_log_file_per_check()
     {
         using var folder = new TemporaryFolder();

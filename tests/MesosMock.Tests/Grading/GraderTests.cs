@@ -3,6 +3,7 @@ using static MesosMock.Tests.Grading.SimulatedGrade;
 namespace MesosMock.Tests.Grading;
 
 /// <summary>How the grader learns about a framework, and what happens between the checks.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class GraderTests
 {
     [Theory]
@@ -11,7 +12,6 @@ public sealed class GraderTests
     [InlineData(Purpose.Batch, 41, "a batch framework: finishes 6 tasks in 6.5 s and exits with 0")]
     [InlineData(Purpose.OnDemand, 42, "a batch framework: finishes 6 tasks in 6.8 s and stays")]
     [InlineData(Purpose.Idle, 13, "idle: runs no task")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Each_framework_kind_is_recognised_and_passes_all_applicable_grade_checks(
         Purpose purpose, int passed, string expected)
     {
@@ -22,6 +22,7 @@ public sealed class GraderTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Grade_says_within_a_minute_that_the_tasks_of_a_queue_are_jobs()
     {
         var plan = Only("task-failed");
@@ -91,6 +92,7 @@ public sealed class GraderTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_lint_rule_violated_in_the_baseline_check_affects_no_other_grade_check()
     {
         var grade = await RunAsync(new(Bug.ReusesTaskIds), Only("baseline", "task-lost"));
@@ -151,6 +153,7 @@ public sealed class GraderTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task The_crash_loop_check_of_grade_also_works_if_all_tasks_share_a_name()
     {
         var traits = new FrameworkTraits(Bug.RelaunchesWithoutPause) { TaskName = "same" };
@@ -178,7 +181,7 @@ public sealed class GraderTests
         Assert.Equal(("", 13), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.RelaunchesLate, "agent-gone", 120, "agent-gone slow")]
     [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost weak")]
     [InlineData(Bug.None, "stream-one-way", 8, "")]
@@ -232,6 +235,7 @@ public sealed class GraderTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_framework_with_fewer_tasks_than_configured_is_graded_as_never_steady()
     {
         var grade = await RunAsync(
@@ -255,7 +259,6 @@ public sealed class GraderTests
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-small unclear, "
         + "offer-share unclear, offer-held unclear, call-ambiguous unclear, id-removed unclear, "
         + "takeover unclear", 33)]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Grading_a_manually_started_framework_continues_if_it_recovers(
         Bug bug, string expected, int passed)
     {

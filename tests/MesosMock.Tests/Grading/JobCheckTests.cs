@@ -3,6 +3,7 @@ using static MesosMock.Tests.Grading.JobGrades;
 namespace MesosMock.Tests.Grading;
 
 /// <summary>The verdicts and causes of <c>grade</c> for queues and batch frameworks.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class JobCheckTests
 {
     [SampledTheory(1)]
@@ -30,6 +31,7 @@ public sealed class JobCheckTests
     [InlineData(Queue, "away-task-returns", "", "ReconcilesOnlyExplicitly", "twice", "both ran")]
     [InlineData(Stated, "pending-two", "", "RemembersOneFailure", "lost", "did not run again")]
     [InlineData(Queue, "crash-first-accept", "", "SavesLaunchAfterAccept", "wrong", "in use")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_check_tells_a_job_framework_with_a_bug_from_one_without(
         string statement, string id, string design, string bug, string word, string pattern)
     {
@@ -43,7 +45,7 @@ public sealed class JobCheckTests
         Assert.DoesNotMatch(pattern, correct.Checks.Single().Sentence);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Stated)]
     [InlineData(Queue)]
     public async Task A_queue_that_stops_after_its_first_jobs_is_told_so_before_any_check(
@@ -57,7 +59,7 @@ public sealed class JobCheckTests
         Assert.Null(periodic.Facts.AbortReason);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("refused-accept", "HasNoLaunchTimeout", "(?s)reconcile.*ACCEPT.*503", "backoff")]
     [InlineData("task-failed", "IgnoresFailed", "again after TASK_FAILED", "REVIVE")]
     [InlineData("scheduler-restart", "forgets-launches", "Store each launch", "finished")]
@@ -77,7 +79,6 @@ public sealed class JobCheckTests
     [Theory]
     [InlineData(Stated, "")]
     [InlineData(Batch, "finite")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_correct_job_framework_passes_each_check_of_the_default_profile(
         string statement, string design)
     {
@@ -86,7 +87,7 @@ public sealed class JobCheckTests
         Assert.Equal("", SimulatedGrade.NotPassed(grade));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Batch, "offer-rescinded task-rare-ends", "finite one-retry")]
     [InlineData(Stated, "crash-loop task-rare-ends", "one-retry")]
     [InlineData(Queue, "kill-lost task-rare-ends", "cron")]
@@ -104,7 +105,7 @@ public sealed class JobCheckTests
             Assert.True(check.Verdict is Verdict.Pass or Verdict.Weak, check.Sentence));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Batch, "on-demand drops-failed")]
     [InlineData(Queue, "drops-failed")]
     public async Task A_job_that_is_not_retried_is_weak_only_in_the_checks_that_fail_one(
@@ -126,7 +127,7 @@ public sealed class JobCheckTests
         Assert.Null(grade.Facts.AbortReason);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("cron", "a service", "for periodic jobs, give --kind queue")]
     [InlineData("", "a queue", "other work followed")]
     public async Task Without_a_statement_grade_soon_finds_jobs_or_states_its_doubt(
@@ -145,6 +146,7 @@ public sealed class JobCheckTests
     [Theory]
     [InlineData("", false)]
     [InlineData("[[cluster.task_rule]]\nmatch = 'all'\nrun_for = '3s'", true)]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_scenario_of_a_stated_queue_passes_or_names_the_missing_run_time(
         string rule, bool mustPass)
     {

@@ -5,9 +5,11 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary>The grade report says so if a framework itself is the reason why it gets no
 /// offers.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class OwnObstacleTests
 {
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Grade_reports_offers_that_are_never_declined_as_one_cause_of_two_failures()
     {
         var plan = Only("crash-loop", "offer-share");
@@ -30,6 +32,7 @@ public sealed class OwnObstacleTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Grade_names_an_ignored_task_state_as_the_cause_even_if_offers_are_held()
     {
         var traits = new FrameworkTraits(Bug.HoldsOffers) { Gap = new(TaskState.Lost) };
@@ -39,7 +42,7 @@ public sealed class OwnObstacleTests
         Assert.EndsWith("but not after TASK_LOST", TextOf(grade).Title);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(NoOfferCause.Filtered, "but then its own refuse_seconds")]
     [InlineData(NoOfferCause.Suppressed, "but then its own SUPPRESS")]
     [InlineData(NoOfferCause.Constraint, "its offer constraints")]

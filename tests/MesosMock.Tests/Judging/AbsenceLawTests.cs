@@ -5,6 +5,7 @@ using static MesosMock.Tests.Judging.AgreementTests;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>A failure counts, whether or not the framework was there to hear of it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class AbsenceLawTests
 {
     private const string Remove = "agents remove agent({agent})";
@@ -39,6 +40,7 @@ public sealed class AbsenceLawTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Failures))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_failure_has_the_same_verdict_if_the_framework_is_away(string failure)
     {
         foreach (var traits in new[] { new FrameworkTraits(), Forgetful })
@@ -56,7 +58,7 @@ public sealed class AbsenceLawTests
         }
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData(Design.Task, Bug.None, Verdict.Pass)]
     [InlineData(Design.Task, Bug.ExpungesUnknownTasks, Verdict.Fail)]
     [InlineData(Design.Task, Bug.NeverReconciles, Verdict.Fail)]
@@ -89,7 +91,7 @@ public sealed class AbsenceLawTests
         Assert.Equal(Verdict.Pass, next.Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Failures))]
     public async Task An_export_stops_the_framework_as_its_user_has(string failure)
     {
@@ -106,7 +108,6 @@ public sealed class AbsenceLawTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Two_failures_share_a_stop()
     {
         var run = new HandRun(new(Bug.NeverReconciles), Unlinted);
@@ -130,6 +131,7 @@ public sealed class AbsenceLawTests
     [Theory]
     [InlineData(1, "down = \"21")]
     [InlineData(10, "down = \"2.1s")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_stop_lasts_as_long_in_real_time_as_in_its_story(double speed, string down)
     {
         var options = Options with { Cluster = Options.Cluster with { Speed = speed } };

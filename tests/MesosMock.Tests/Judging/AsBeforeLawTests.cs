@@ -6,6 +6,7 @@ using static MesosMock.Tests.Judging.AgreementTests;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>A plain pass needs each app as it was before the failure, whoever asks.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class AsBeforeLawTests
 {
     private const string Two = "launch web-1.1 web-2.2; wait 20";
@@ -19,6 +20,7 @@ public sealed class AsBeforeLawTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Designs))]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task One_more_replica_is_weak_in_all_ways_and_fails_the_export(Design design)
     {
         var verdicts = await JudgeAsync(Growing with { Design = design });
@@ -30,7 +32,7 @@ public sealed class AsBeforeLawTests
         Assert.Equal(expected, verdicts);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Designs))]
     public async Task Another_app_passes_in_all_ways(Design design)
     {
@@ -41,7 +43,7 @@ public sealed class AsBeforeLawTests
         Assert.Equal("Pass Pass Pass Pass Pass Pass", verdicts);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Fail)]
     [InlineData("tasks force task(work-1,state=RUNNING) FAILED")]
     public async Task Each_growth_is_told_with_its_numbers_and_its_export_starts_afresh(string line)
@@ -88,7 +90,7 @@ public sealed class AsBeforeLawTests
         Assert.Equal(Verdict.Pass, run.ExpectRecovery(60, Disconnect).Verdict);
     }
 
-    [SampledTheory(4)]
+    [Theory]
     [InlineData($"{Two}; {Grow}; wait 8; kill web-3.4", "Pass")]
     [InlineData($"{Two}; {Grow}; expect set replicas=3", "Pass")]
     [InlineData($"{Two}; expect set replicas=2; {Grow}", "Fail TooManyTasks")]
@@ -113,7 +115,7 @@ public sealed class AsBeforeLawTests
     public void More_tasks_of_an_app_need_a_reason(string script, string expected) =>
         Assert.Equal(expected, new ScriptedRun().Play(script, "wait 140").Outcome);
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(false, Grow, Verdict.Weak)]
     [InlineData(true, $"{Grow}; wait 60", Verdict.Weak)]
     [InlineData(true, "launch web-3.4", Verdict.Pass)]
@@ -137,6 +139,7 @@ public sealed class AsBeforeLawTests
     [InlineData("kill web-2.2", false)]
     [InlineData("fail web-2.2", true)]
     [InlineData("reconnect", true)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_lost_task_and_a_new_stream_are_failures_but_a_kill_is_a_choice(
         string step, bool isFailure)
     {
@@ -210,7 +213,7 @@ public sealed class AsBeforeLawTests
         Assert.Equal((2, 3), (line.Running, line.Expected));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("disconnect; kill a", "Pass")]
     [InlineData("disconnect; kill d", "Pass")]
     [InlineData("disconnect", "Fail WorkTwice")]
@@ -228,6 +231,7 @@ public sealed class AsBeforeLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_stated_number_stands_although_it_includes_a_kept_copy()
     {
         var run = new ScriptedRun().Play(Equal);

@@ -4,6 +4,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>What <c>timeout = "never"</c> turns off, and what it leaves on.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class DebuggerTests
 {
     public const string Off = "expect set timeout=never";
@@ -17,6 +18,7 @@ public sealed class DebuggerTests
     [InlineData(Bug.HasNoFailoverTimeout, "frameworks disconnect all")]
     [InlineData(Bug.DropsIdAtSilence, "frameworks silence all --max 1")]
     [InlineData(Bug.GivesUpAtFailure, Fail)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_bug_that_needs_no_time_limit_still_fails(Bug bug, string failure)
     {
         var run = Start(new(bug));
@@ -37,7 +39,6 @@ public sealed class DebuggerTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_story_stays_open_without_a_countdown_and_its_export_has_the_default_limit()
     {
         var run = Start(new(Bug.IgnoresFailed));
@@ -105,7 +106,6 @@ public sealed class DebuggerTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_framework_whose_failover_timeout_runs_out_in_a_stop_may_take_a_new_id()
     {
         var run = Start(new());
@@ -163,6 +163,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_stream_that_a_timeout_closes_after_a_stop_is_no_lapse()
     {
         var run = Start(new());
@@ -243,7 +244,6 @@ public sealed class DebuggerTests
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(Off, true)]
     [InlineData(On, false)]
     public async Task A_stop_in_a_replay_costs_no_verdict_only_without_limits(
@@ -294,7 +294,6 @@ public sealed class DebuggerTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_replay_without_limits_gets_its_whole_limit_when_they_are_turned_on()
     {
         var (scenario, fresh) = await PrepareReplayAsync(Off, Bug.IgnoresFailed);
@@ -314,7 +313,7 @@ public sealed class DebuggerTests
         Assert.InRange((fresh.Now - onAt).TotalSeconds, 120, 200);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("when = 'event(UPDATE, state=RUNNING)', within = '10s', optional = true")]
     [InlineData("when = 'event(UPDATE, state=RUNNING)', within = '10s'")]
     public async Task A_wait_of_a_replay_does_not_give_up_during_a_stop(string wait)
@@ -339,6 +338,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task An_optional_wait_of_a_replay_gives_up_on_a_steady_framework()
     {
         var (scenario, fresh) = Prepare("""
@@ -356,7 +356,6 @@ public sealed class DebuggerTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_replay_waits_for_the_value_of_a_variable_during_a_stop()
     {
         var (scenario, fresh) = Prepare("""
@@ -374,7 +373,6 @@ public sealed class DebuggerTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_optional_wait_does_not_fail_a_framework_for_the_time_without_limits()
     {
         var (scenario, fresh) = Prepare("""

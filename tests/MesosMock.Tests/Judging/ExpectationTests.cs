@@ -6,6 +6,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>What the mock expects, and how <c>expect set</c> changes it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ExpectationTests
 {
     private const string Fail = AgreementTests.Fail;
@@ -51,6 +52,7 @@ public sealed class ExpectationTests
 
     [Theory]
     [MemberData(nameof(Names))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_expectation_follows_from_what_is_stated_and_what_was_seen(string name)
     {
         var (stated, seen, expected) = Rows[name];
@@ -190,6 +192,7 @@ public sealed class ExpectationTests
     [InlineData("timout=9s", "did you mean")]
     [InlineData("kind=queue replicas=3", "only a service has replicas")]
     [InlineData("", "needs KEY=VALUE")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_wrong_value_gets_one_line_and_changes_nothing(string values, string expected)
     {
         var cluster = new TestCluster();

@@ -3,6 +3,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>There is no plain pass while a task fails its health check.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class HealthCheckVerdictTests
 {
     private const string Flap = "tasks flap-health all period=1h --max 3";
@@ -17,6 +18,7 @@ public sealed class HealthCheckVerdictTests
     [InlineData(RollingBug.KeepsUnhealthy, Flap, "", "Weak")]
     [InlineData(RollingBug.KeepsUnhealthy, Sicken, "", "Weak")]
     [InlineData(RollingBug.KeepsUnhealthy, Sicken, AllWell, "Fail")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_framework_that_keeps_unhealthy_tasks_does_not_pass_however_it_is_judged(
         RollingBug bug, string failure, string statement, string expected)
     {
@@ -93,6 +95,7 @@ public sealed class HealthCheckVerdictTests
     [SampledTheory(1)]
     [InlineData(RollingBug.KeepsUnhealthy, "tasks flap-health all period=3s --for 3m", true)]
     [InlineData(RollingBug.StopsLaunchingAtFailure, "tasks force task:{task} FAILED", false)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Flapping_health_fails_no_framework_and_hides_no_missing_task(
         RollingBug bug, string failure, bool recovers)
     {

@@ -5,6 +5,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>The account of jobs says what the framework's own record says.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class JobAccountTests
 {
     private const string One = "task(state=RUNNING) --mode one";
@@ -38,6 +39,7 @@ public sealed class JobAccountTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Seeds))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_account_of_a_random_job_framework_equals_its_own_record(int seed)
     {
         var random = new Random(seed);
@@ -81,7 +83,7 @@ public sealed class JobAccountTests
         T Draw<T>(T[] values) => values[random.Next(values.Length)];
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Seeds))]
     public void A_pass_names_its_reason_if_more_jobs_are_lost_or_twice_than_before(int seed)
     {
@@ -169,6 +171,7 @@ public sealed class JobAccountTests
     [Theory]
     [InlineData(-1, 1)]
     [InlineData(0, 0)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_finished_job_is_forgotten_once_the_stated_number_of_jobs_has_followed(
         int beyond, int repeats)
     {

@@ -3,6 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Pairs of runs with jobs that differ in the one fact that a rule is about.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class JobGuessTests
 {
     private const string Queue = "kind = 'queue'";
@@ -15,6 +16,7 @@ public sealed class JobGuessTests
     [InlineData("a.2=a", "finish a.1", "Pass")]
     [InlineData("a.2=a", "finish a.1 a.2", "Fail")]
     [InlineData("a.2=other", "finish a.1 a.2", "Weak")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_returned_job_fails_only_if_it_and_a_certain_retry_both_finish(
         string retry, string end, string expected) =>
         Assert.Equal(expected, JudgeRepeat($"{Partition}; wait 2; launch {retry}; wait 25; {end}"));
@@ -63,6 +65,7 @@ public sealed class JobGuessTests
     [Theory]
     [InlineData(Partition, 4)]
     [InlineData("", 5)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_late_retry_with_another_command_belongs_to_the_job_that_has_come_back(
         string failure, int jobs)
     {

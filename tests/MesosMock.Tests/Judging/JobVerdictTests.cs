@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>The table of verdicts on jobs holds alike in a story, its export, a scenario and a
 /// test's wait.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class JobVerdictTests
 {
     private const string Fail = "tasks force task(state=RUNNING) FAILED --mode one";
@@ -163,6 +164,7 @@ public sealed class JobVerdictTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Names))]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task All_ways_of_judging_jobs_give_the_verdict_of_the_table(string name)
     {
         var row = Cases[name];
@@ -190,7 +192,7 @@ public sealed class JobVerdictTests
             $"{string.Join(" | ", verdicts)}; {story.End}\n{export}");
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(LookalikeNames))]
     public void A_broken_queue_fails_and_a_design_that_resembles_it_does_not(string name)
     {
@@ -201,7 +203,7 @@ public sealed class JobVerdictTests
         Assert.Equal(row.Expected, $"{story.Verdict}");
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("dropped", "^map-[0-9]+ did not run again; if that is intended, set retries_jobs$")]
     [InlineData("always twice", "^recovered after .*; .*jobs finished twice, as without a")]
     [InlineData(
@@ -218,7 +220,7 @@ public sealed class JobVerdictTests
         string name, string step) =>
         Assert.Matches(step, Cases[name].Start().Act(Cases[name].Failure, 70).Steps[^1].Text);
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(JobHabit.None, "Pass")]
     [InlineData(JobHabit.DropsFailed, "Weak")]
     [InlineData(JobHabit.RepeatsRetried, "Fail")]
@@ -256,7 +258,7 @@ public sealed class JobVerdictTests
         Assert.Equal(expected, $"{result.Verdict}");
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(25, 0, "Pass", false)]
     [InlineData(25, 1, "Fail", false)]
     [InlineData(3600, 0, "Pass", true)]
@@ -286,6 +288,7 @@ public sealed class JobVerdictTests
     [InlineData(int.MaxValue, JobHabit.None, true, "Pass")]
     [InlineData(3, JobHabit.Periodic, true, "Fail")]
     [InlineData(3, JobHabit.Periodic, false, "Weak")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_batch_job_that_hangs_at_its_retry_limit_fails_if_its_usual_end_is_known(
         int tries, JobHabit habit, bool isKnown, string expected)
     {
@@ -333,7 +336,7 @@ public sealed class JobVerdictTests
         Assert.Equal(3, run.Cluster.ViewForConsole().Tested!.Jobs!.Twice);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(JobHabit.None, "Pass")]
     [InlineData(JobHabit.DropsFailed, "Fail")]
     public async Task A_stated_queue_is_judged_even_if_the_scenario_has_not_waited_for_steady(
@@ -353,7 +356,7 @@ public sealed class JobVerdictTests
         Assert.Contains(story.Steps, step => step.Text.Contains(" launched map-"));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("a returned job is kept", true)]
     [InlineData("a returned job is launched again just before its end", true)]
     [InlineData("a job that has finished behind a partition is launched again", true)]

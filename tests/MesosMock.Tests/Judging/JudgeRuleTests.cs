@@ -5,6 +5,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Rules of the judge that matter only in uncommon situations.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class JudgeRuleTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -12,6 +13,7 @@ public sealed class JudgeRuleTests
     private static readonly SteadyQuestion Steady = new() { Timeout = TimeSpan.FromMinutes(1) };
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_new_task_count_becomes_the_expected_one_only_after_it_has_been_stable()
     {
         var run = new HandRun(new FrameworkTraits(Purpose: Purpose.Autoscaler), seconds: 0);
@@ -101,6 +103,7 @@ public sealed class JudgeRuleTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_agent_outage_is_not_fast_forwarded_while_another_fault_is_armed()
     {
         Assert.True(SkipsPartition(new()));

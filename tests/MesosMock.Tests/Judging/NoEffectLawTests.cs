@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>An action without an effect changes no verdict. With a time limit of 20 s, a recovery
 /// that takes over 5 s is weak.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class NoEffectLawTests
 {
     private const string Cluster = $"{Roomy}\nframework.timeout = '20s'";
@@ -50,6 +51,7 @@ public sealed class NoEffectLawTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Names))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_idle_action_changes_no_verdict_during_the_problem_or_the_calm_time(string name)
     {
         var row = Rows[name];
@@ -66,7 +68,6 @@ public sealed class NoEffectLawTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void No_action_or_fault_that_leaves_all_messages_as_they_were_makes_a_slow_one_pass()
     {
         var row = Rows["slow"];
@@ -105,7 +106,7 @@ public sealed class NoEffectLawTests
         Assert.Equal([Verdict.Pass, Verdict.Pass], stories.Select(story => story.Verdict));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("agents add")]
     [InlineData("ratio set delay_task_starting=1ms")]
     [InlineData("agents oversubscribe all cpus:1")]
@@ -143,7 +144,7 @@ public sealed class NoEffectLawTests
         Assert.Equal(Verdict.Pass, (await PlayAsync(row, text)).Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(IdleLines))]
     public async Task The_export_of_a_slow_recovery_is_weak_without_the_idle_action(string lines)
     {
@@ -155,7 +156,7 @@ public sealed class NoEffectLawTests
         Assert.Equal(Verdict.Pass, (await PlayAsync(Rows["just in time"], export)).Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("slow", false)]
     [InlineData("just in time", true)]
     [InlineData("no replacement", true)]
@@ -169,6 +170,7 @@ public sealed class NoEffectLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_export_keeps_an_earlier_fault_and_the_heal_that_has_also_ended_an_idle_one()
     {
         var row = Rows["slow"];

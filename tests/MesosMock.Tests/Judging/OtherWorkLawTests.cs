@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>Other work hides no harm: a new app replaces no lost service, and the return of one
 /// task is no reason to kill another app's task.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class OtherWorkLawTests
 {
     private const string Cluster = $"{Roomy}\nframework.timeout = '40s'";
@@ -38,6 +39,7 @@ public sealed class OtherWorkLawTests
 
     [SampledTheory(3)]
     [MemberData(nameof(Losses))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_new_app_makes_no_lost_service_pass(Design design, Bug bug, string failure)
     {
         var traits = Deploying(bug) with { Design = design };
@@ -96,7 +98,7 @@ public sealed class OtherWorkLawTests
 
     /// <summary>A launch is "name: command". The first one fails, and the last one follows.
     /// </summary>
-    [SampledTheory(3)]
+    [Theory]
     [InlineData("web-1: web, web-2: web, web-3: web, web-4: web", Verdict.Pass)]
     [InlineData("web-1: web, web-2: web, web-3: web, spare: web", Verdict.Pass)]
     [InlineData("web-1: run 1, web-2: run 2, web-3: run 3, web-4: run 4", Verdict.Pass)]
@@ -141,7 +143,7 @@ public sealed class OtherWorkLawTests
         Assert.Equal(Verdict.Weak, run.Act(Fail, 30).Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Purpose.Apps, "db", "", 20, "Weak")]
     [InlineData(Purpose.Apps, null, "", 20, "Pass")]
     [InlineData(Purpose.Apps, "db", "false", 20, "Fail")]
@@ -166,7 +168,7 @@ public sealed class OtherWorkLawTests
         Assert.All(judgements, judgement => Assert.Equal(expected, $"{judgement.Verdict}"));
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData(Design.Gang)]
     [InlineData(Design.Pod)]
     [InlineData(Design.Executor)]
@@ -197,6 +199,7 @@ public sealed class OtherWorkLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_loss_that_is_mended_excuses_no_kills_after_a_broken_stream()
     {
         var run = new HandRun(new(Bug.KillsTasksWhenSubscribed) { ReconnectPause = 2 }, Options);

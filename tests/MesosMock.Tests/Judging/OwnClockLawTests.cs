@@ -6,6 +6,7 @@ using static MesosMock.Tests.Judging.AgreementTests;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>A problem has its own clock, and the mock's luck earns no pass.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class OwnClockLawTests
 {
     private const string Ratio = "ratio set task_failed=0.3 --every 10s";
@@ -34,6 +35,7 @@ public sealed class OwnClockLawTests
 
     [SampledTheory(1)]
     [MemberData(nameof(DesignsAndCauses))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_dropped_task_fails_at_the_limit_beside_a_cause_that_fires_again(
         Design design, string cause)
     {
@@ -67,7 +69,7 @@ public sealed class OwnClockLawTests
         Assert.Equal(Verdict.Fail, run.Stories[1].Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Designs))]
     public void A_kept_copy_gets_no_pass_under_a_ratio(Design design)
     {
@@ -91,7 +93,7 @@ public sealed class OwnClockLawTests
         }
     }
 
-    [SampledTheory(5)]
+    [Theory]
     [InlineData($"{Named}; wait 8; kill a", "Pass")]
     [InlineData($"{Named}; wait 8; fail a", Unkilled)]
     [InlineData($"{Named}; wait 8; kill d", "Pass")]
@@ -120,7 +122,7 @@ public sealed class OwnClockLawTests
         string script, string expected) =>
         Assert.Equal(expected, new ScriptedRun().Play(script, "wait 20").Outcome);
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1")]
     [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1 web.2; launch web.3")]
     [InlineData("retries_jobs = true", "launch web.1=a api.0=b; wait 20; fail web.1")]
@@ -181,6 +183,7 @@ public sealed class OwnClockLawTests
     [Theory]
     [InlineData("launch web.3; wait 28; launch web.4 api.1", Verdict.Weak)]
     [InlineData("wait 29; launch web.3 web.4 api.1", Verdict.Fail)]
+    [Trait(Tier.Name, Tier.Fast)]
     internal void A_single_late_effect_gives_old_problems_more_time_if_the_framework_has_reacted(
         string reaction, Verdict expected)
     {
@@ -218,6 +221,7 @@ public sealed class OwnClockLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_late_kill_of_one_copy_does_not_excuse_another_that_was_never_killed()
     {
         var run = new ScriptedRun().Play(

@@ -2,6 +2,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>A failed job may wait behind others, and its story tells what has become of it.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class QueuedJobTests
 {
     private const string Queue = "kind = 'queue'";
@@ -15,6 +16,7 @@ public sealed class QueuedJobTests
     [InlineData(Retries, Retry, "Pass", @"; a ran again after 4\d s, behind 2 other jobs")]
     [InlineData("", Others, "Weak WorkMissing", "^a did not run again")]
     [InlineData(Retries, Others, "Fail WorkMissing", "still missing: a")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_job_behind_others_has_the_whole_limit(
         string stated, string rest, string outcome, string summary)
     {
@@ -78,7 +80,6 @@ public sealed class QueuedJobTests
     }
 
     [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData(JobHabit.None, false)]
     [InlineData(JobHabit.StopsAtFailure, true)]
     public void A_long_queue_does_not_fail_under_a_ratio(JobHabit habit, bool fails)
@@ -145,6 +146,7 @@ public sealed class QueuedJobTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void After_the_weak_verdict_of_a_short_test_a_job_has_only_its_usual_time()
     {
         var run = new ScriptedRun(Queue).Play(Loss, "launch b=b");

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Judging;
 
 /// <summary>When a second run of a job or a service is the framework's mistake.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SecondRunTests
 {
     private const string Queue = "kind = 'queue'";
@@ -9,6 +10,7 @@ public sealed class SecondRunTests
     [Theory]
     [InlineData(1, "Fail JobRepeated")]
     [InlineData(20, "Weak JobRepeated")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_queue_that_starts_over_fails_unless_it_was_idle(int pause, string expected)
     {
         var run = new ScriptedRun(Queue).Play(
@@ -76,6 +78,7 @@ public sealed class SecondRunTests
     [Theory]
     [InlineData(1, "Pass")]
     [InlineData(2, "Fail HealthyTaskKilled")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_healthy_service_may_be_restarted_while_the_condition_stays_true(
         int running, string expected)
     {

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Pairs of runs with services that differ in the one fact that a rule is about.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ServiceGuessTests
 {
     private const string Two = "launch web.1 api.1; wait 20";
@@ -10,6 +11,7 @@ public sealed class ServiceGuessTests
     [Theory]
     [InlineData("agents deactivate task:web.1", "Pass")]
     [InlineData("", Killed)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_task_may_be_moved_off_a_deactivated_agent(string action, string expected) =>
         AssertOutcome(expected, $"{Two}; {action}; disconnect; kill web.1; wait 2; launch web.2");
 
@@ -76,6 +78,7 @@ public sealed class ServiceGuessTests
     [SampledTheory(1)]
     [InlineData(60, true)]
     [InlineData(320, false)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_crash_loop_excuses_a_backoff_but_not_a_framework_that_has_given_up(
         int pause, bool isExcused)
     {
@@ -157,6 +160,7 @@ public sealed class ServiceGuessTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_wait_follows_a_scale_down_that_came_a_moment_before_the_action()
     {
         var run = new ScriptedRun().Play(Two);

@@ -2,6 +2,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>What a judge finds with the settings and the facts that only a scenario gives it.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SinglePollTests
 {
     private static readonly JudgeSettings Batch = new() { Kind = FrameworkKind.Batch };
@@ -9,6 +10,7 @@ public sealed class SinglePollTests
     [Theory]
     [InlineData("", "JobNotOver")]
     [InlineData("launch a.1; finish a.1", "")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_batch_framework_is_not_done_before_a_task_has_finished(
         string script, string expected) =>
         Assert.Equal(expected, $"{Watch(new(), Batch, script).Problem?.Kind}");
@@ -94,6 +96,7 @@ public sealed class SinglePollTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_framework_without_any_task_is_idle_and_no_batch_framework() =>
         Assert.Equal(FrameworkKind.Idle, Watch(new(), new(), "").Expectation.Kind);
 

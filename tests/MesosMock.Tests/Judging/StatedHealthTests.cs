@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>Tests defining a framework's health by <c>[framework]</c> or a probe, and the mock's
 /// guesses without them.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class StatedHealthTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -19,6 +20,7 @@ public sealed class StatedHealthTests
     [InlineData("probe = 'curl'", "give --probe")]
     [InlineData("calm_time = '1h'", "is longer than 2m")]
     [InlineData("retries_jobs = 1", "retries_jobs")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_invalid_framework_setting_is_reported_with_file_line_and_nearest_name(
         string line, string advice)
     {
@@ -82,7 +84,7 @@ public sealed class StatedHealthTests
         Assert.EndsWith("web: 2 running, not 3; api: 3, not 2", story.End);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.IgnoresFailed, Purpose.Service, Fail)]
     [InlineData(Bug.KillsTasksWhenSubscribed, Purpose.Service, "frameworks disconnect all")]
     [InlineData(Bug.IgnoresFailed, Purpose.Periodic, "tasks force task(state=RUNNING) FAILED")]
@@ -103,6 +105,7 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_framework_that_keeps_waiting_for_a_dead_agent_fails_by_a_guess()
     {
         var story = Start(new() { Patience = 300 }, "").Act("agents kill agent({agent})", 200);
@@ -171,7 +174,7 @@ public sealed class StatedHealthTests
         }
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(
         Bug.ReplacesWithOtherApp, "apps", "task-failed agent-returns", "api in place of web")]
     [InlineData(Bug.IgnoresFailed, "autoscaler", "task-failed", null)]
@@ -204,6 +207,7 @@ public sealed class StatedHealthTests
     [Theory]
     [InlineData(Bug.None, true)]
     [InlineData(Bug.IgnoresFailed, false)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Recovery_is_judged_correctly_if_a_framework_scales_up_between_two_failures(
         Bug bug, bool recovers)
     {
@@ -263,7 +267,6 @@ public sealed class StatedHealthTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_grade_summary_counts_unverified_passes_separately()
     {
         var queue = new FrameworkTraits(Bug.DropsFailedWork, Purpose.Queue);

@@ -4,6 +4,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Tests the wait condition <c>steady</c> outside a scenario.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SteadyWaitTests
 {
     private const string Kill = "agents kill agent({agent}) --detect 20s";
@@ -13,6 +14,7 @@ public sealed class SteadyWaitTests
     [InlineData(Bug.None, false, "")]
     [InlineData(Bug.WaitsForUnreachable, true, "did not run again")]
     [InlineData(Bug.WaitsForUnreachable, false, "did not run again")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_steady_wait_holds_only_after_a_failure_was_detected_and_repaired(
         Bug bug, bool waitsBefore, string unmet)
     {
@@ -27,7 +29,7 @@ public sealed class SteadyWaitTests
         Assert.Matches(unmet is "" ? "^$" : unmet, late);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", "2 tasks running, not 3")]
     [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", "new id")]
     [InlineData(Bug.KillsTasksWhenSubscribed, "frameworks disconnect all", "healthy task")]
@@ -42,7 +44,7 @@ public sealed class SteadyWaitTests
         Assert.Contains(unmet, Wait(run, 60));
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData(Bug.DropsIdAtSilence, "frameworks silence all", true)]
     [InlineData(Bug.KillsTasksWhenSubscribed, "frameworks disconnect all", true)]
     [InlineData(Bug.IgnoresFailed, "tasks force task({task}) FAILED", false)]
@@ -65,6 +67,7 @@ public sealed class SteadyWaitTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_steady_wait_lasts_until_a_starting_framework_has_launched_all_replicas()
     {
         var run = new HandRun(new() { Ramp = 8 }, seconds: 0);

@@ -3,11 +3,13 @@ using MesosMock.Simulation.Waits;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Launches and kills that look like a rolling upgrade, each beside one that is.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class UpgradeGuessTests
 {
     [Theory]
     [InlineData("broker-1.2", "Pass")]
     [InlineData("broker-0.2", "Weak UpgradeUnfinished")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_second_broker_with_its_own_name_and_command_is_no_upgrade_of_the_first(
         string second, string expected) =>
         AssertOutcome(expected, $"launch broker-0.1; wait 20; launch {second}=v2", "disconnect");
@@ -49,6 +51,7 @@ public sealed class UpgradeGuessTests
     [Theory]
     [InlineData(20, "Pass")]
     [InlineData(2, "Fail WorkMissing")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_upgrade_need_not_replace_a_task_that_was_scaled_down_long_before(
         int pause, string expected) => AssertOutcome(
         expected,

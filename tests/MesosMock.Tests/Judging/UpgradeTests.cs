@@ -3,6 +3,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>A failure that meets a rolling upgrade.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class UpgradeTests
 {
     private const string Short = "timeout = '30s'";
@@ -35,6 +36,7 @@ public sealed class UpgradeTests
 
     [SampledTheory(2)]
     [MemberData(nameof(Moments))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_correct_upgrade_passes_whenever_the_failure_comes(
         string marking, string failure, int second, int extra)
     {
@@ -45,7 +47,7 @@ public sealed class UpgradeTests
         Assert.True(story.Verdict == Verdict.Pass, story.End);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(1, "replaces_healthy_tasks = true", "Pass")]
     [InlineData(1, "", "Fail")]
     [InlineData(0, "replaces_healthy_tasks = true", "Pass")]
@@ -61,7 +63,7 @@ public sealed class UpgradeTests
         Assert.Equal((expected, expected == "Fail"), ($"{story.Verdict}", namesKey));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(RollingBug.None, 3, "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, 1, "Pass recovered.*1 of 1 running")]
     [InlineData(RollingBug.None, 12, "Pass recovered.*12 of 12 running")]
@@ -77,7 +79,7 @@ public sealed class UpgradeTests
         Assert.Matches(expected, $"{story.Verdict} {story.End}");
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(RollingBug.None, "", "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, "replicas = 3", "Pass recovered")]
     [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Weak .*upgrade.*set replicas")]
@@ -92,7 +94,7 @@ public sealed class UpgradeTests
         Assert.Matches(expected, $"{story.Verdict} {story.End}");
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("nothing", RollingBug.None, "", "Weak .*set replicas")]
     [InlineData("port", RollingBug.None, "", "Weak .*set replicas")]
     [InlineData("nothing", RollingBug.None, "replicas = 3", "Pass")]
@@ -157,7 +159,7 @@ public sealed class UpgradeTests
         Assert.True(story.Verdict == Verdict.Pass, story.End);
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [InlineData(RollingBug.None, 1, "Pass")]
     [InlineData(RollingBug.None, 2, "Pass")]
     [InlineData(RollingBug.None, 5, "Pass")]
@@ -174,6 +176,7 @@ public sealed class UpgradeTests
     [Theory]
     [InlineData(RollingBug.None, "Pass")]
     [InlineData(RollingBug.WaitsForKillOfUnreachable, "Weak")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_test_judges_an_upgrade_that_begins_during_its_recovery(
         RollingBug bug, string expected)
     {

@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Simulation;
 
 /// <summary>Tests each way to stop an agent, with outages one second shorter and longer than each
 /// timeout.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class AgentTimeoutTests
 {
     private const string Pings = "health check timed out";
@@ -34,6 +35,7 @@ public sealed class AgentTimeoutTests
 
     [Theory]
     [MemberData(nameof(Stops))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Ping_reregistration_and_recovery_timeouts_apply_to_each_agent_outage(
         string action, bool livesBelow, bool livesAbove)
     {
@@ -114,6 +116,7 @@ public sealed class AgentTimeoutTests
     [Theory]
     [InlineData("master failover")]
     [InlineData("agents partition all --return-after 10s")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_master_drops_a_task_that_its_agent_never_got_once_that_agent_is_back(
         string action)
     {

@@ -5,12 +5,14 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Tests.Simulation;
 
 /// <summary>Tests what a cluster keeps of agents that can never come back.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FormerAgentTests
 {
     private const int Agents = 100;
     private const int Rounds = 20;
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Agents_that_were_replaced_long_ago_are_freed()
     {
         var cluster = new TestCluster(TestCluster.Options(Agents));
@@ -112,6 +114,7 @@ public sealed class FormerAgentTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_new_agent_has_a_history_in_the_console_however_many_others_were_lost()
     {
         var cluster = new TestCluster(TestCluster.Options(Agents));

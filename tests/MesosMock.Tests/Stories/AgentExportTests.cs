@@ -4,6 +4,7 @@ using static MesosMock.Tests.Stories.PlacingDesign;
 namespace MesosMock.Tests.Stories;
 
 /// <summary>The export of failed agents does no more and no less than its story.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class AgentExportTests
 {
     private const string Partition =
@@ -17,6 +18,7 @@ public sealed class AgentExportTests
     [InlineData(Partition + " --at 1s; undo", "--for 9s")]
     [InlineData(Partition + " --armed=false; fault fire 1; fault heal 1", "--for 10s")]
     [InlineData(Partition + " --probability 0.999", "--probability 1")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_repeated_fault_fires_and_heals_as_its_rule_did(string lines, string option)
     {
         var run = new HandRun(Spreading, OptionsOf("20s"));
@@ -79,6 +81,7 @@ public sealed class AgentExportTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_further_agent_that_is_back_gets_no_later_action_on_the_named_one()
     {
         const string Text = """

@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Stories;
 /// <summary>A failure is found again in the next run, however a framework names its tasks. The
 /// framework has a bug in its second replica alone. A replay plays the same file as an export.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class AnyNamingTests
 {
     private const string Buggy = "work-1";
@@ -24,7 +25,6 @@ public sealed class AnyNamingTests
 
     [Theory]
     [MemberData(nameof(Failures))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_fails_with_the_bug_and_passes_without_it_for_any_names_and_ids(
         Failure failure)
     {
@@ -36,11 +36,11 @@ public sealed class AnyNamingTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Failures))]
+    [Trait(Tier.Name, Tier.Fast)]
     public Task An_export_fails_with_the_bug_and_passes_without_it_for_one_form(Failure failure) =>
         AssertFoundAgainAsync(failure, seed: Forms + 1 + (int)failure);
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_seed_fails_the_same_launches_in_each_run_if_ids_are_random()
     {
         var forms = Enumerable.Range(1, Forms).Select(seed => new NamingForm(seed));
@@ -88,7 +88,7 @@ public sealed class AnyNamingTests
         Assert.Equal([isRandom, isRandom, isRandom], tasks.Select(task => task.HasRandomId));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(null, "task(work-0)")]
     [InlineData("web", "task(work-0.*,else_replica=1)")]
     public async Task A_name_that_lasts_is_shown_and_found_in_another_order(
@@ -146,6 +146,7 @@ public sealed class AnyNamingTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task An_export_is_unclear_if_its_replica_is_not_there()
     {
         var run = new HandRun(new FrameworkTraits { TaskName = "web", IdOf = (_, n) => $"{n}" });

@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>A run that has missed its story does not count, and the next one starts afresh.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class AttemptTests
 {
     private const string Pair = """
@@ -33,6 +34,7 @@ public sealed class AttemptTests
     [Theory]
     [InlineData(PlacingFlaw.None, Verdict.Pass)]
     [InlineData(PlacingFlaw.RetriesOneTaskOfAnAgent, Verdict.Fail)]
+    [Trait(Tier.Name, Tier.Fast)]
     internal async Task The_first_attempt_that_meets_the_story_is_final(
         PlacingFlaw flaw, Verdict expected)
     {
@@ -76,7 +78,7 @@ public sealed class AttemptTests
         }
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("told.work-0 = ['FAILED']", Verdict.Unclear, 5)]
     [InlineData("told.work-0 = ['FAILED', 'FAILED']", Verdict.Fail, 1)]
     [InlineData("told.work-0 = ['FAILED']\nfailed.of_one_work = 2", Verdict.Fail, 1)]
@@ -130,6 +132,7 @@ public sealed class AttemptTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_later_attempt_that_breaks_is_not_said_to_count()
     {
         var result = await PlayAsync(Pair, PlacingFlaw.None, 1, 0);

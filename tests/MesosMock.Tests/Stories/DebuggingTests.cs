@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>Time during which the cluster is paused for debugging does not count against a
 /// framework's time limits.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class DebuggingTests
 {
     private const string Fail = "tasks force task({task}) FAILED";
@@ -15,6 +16,7 @@ public sealed class DebuggingTests
     [InlineData($"time stop;{Fail}")]
     [InlineData($"{Break};{Fail};break step")]
     [InlineData("time stop;frameworks disconnect all")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_framework_held_in_a_debugger_while_time_is_stopped_is_judged_recovered(
         string lines)
     {
@@ -106,6 +108,7 @@ public sealed class DebuggingTests
     [InlineData("agents remove agent({agent})", "2m", 0)]
     [InlineData("agents remove agent({agent})", "never", 1)]
     [InlineData(Fail, "2m", 1)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_silence_may_be_a_backoff_unless_an_answer_is_owed_or_the_limits_are_off(
         string failure, string timeout, int stops)
     {
@@ -135,7 +138,7 @@ public sealed class DebuggingTests
         Assert.Equal(stops, run.Cluster.View.DebuggerStops.Count);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.None, true)]
     [InlineData(Bug.IgnoresFailed, false)]
     public async Task A_replay_is_no_longer_red_once_its_only_reason_is_withdrawn(

@@ -7,6 +7,7 @@ using OperatorCallType = MesosMock.Protocol.V1.Master.CallType;
 namespace MesosMock.Tests.Stories;
 
 /// <summary>A failure has a story, a verdict and a test, whatever its source.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FailureSourceTests
 {
     private const string Services = """
@@ -75,6 +76,7 @@ public sealed class FailureSourceTests
     };
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Each_ratio_that_can_lose_a_task_is_a_case_of_these_tests()
     {
         var ratios = EmulationSettings.All.Where(key => key.Kind == EmulationSettingKind.Share);
@@ -84,7 +86,7 @@ public sealed class FailureSourceTests
         Assert.Equal(["task_lost_recovered", "agent_restarted", "resources_lost"], others);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(SourceNames))]
     public async Task A_failure_from_the_file_has_a_failed_story_and_a_test_with_two_sides(
         string source)
@@ -104,7 +106,7 @@ public sealed class FailureSourceTests
         await AssertTwoSidesAsync(text);
     }
 
-    [SampledTheory(3)]
+    [Theory]
     [MemberData(nameof(SourceNames))]
     public void A_failure_from_the_file_fails_no_correct_framework(string source)
     {
@@ -152,6 +154,7 @@ public sealed class FailureSourceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_verdict_counts_from_the_failure_and_not_from_the_start_of_the_mock()
     {
         var run = Start("[[fault]]\nfault = 'agent.gone-by-operator'\ntarget = 'task(work-0)'\n"
@@ -196,7 +199,6 @@ public sealed class FailureSourceTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_failure_before_the_first_steady_state_is_played_at_the_start_again()
     {
         var run = Enumerable.Range(1, 30)
@@ -233,7 +235,7 @@ public sealed class FailureSourceTests
         Assert.Empty(judgement.Unverified);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(OperatorCalls))]
     public async Task A_call_of_the_operator_API_has_a_failed_story_and_a_test_with_two_sides(
         OperatorCallType type, string action)
@@ -285,6 +287,7 @@ public sealed class FailureSourceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_export_of_an_operators_call_keeps_the_ratios_of_the_file()
     {
         var run = Start("[emulation.agent]\nratio_agent_killed = 0.01", new(), seconds: 25);

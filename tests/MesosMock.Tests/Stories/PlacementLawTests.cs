@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>The export of an agent's failure gives the same result wherever the framework places
 /// its tasks. Each run takes a random offer of each event.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class PlacementLawTests
 {
     public enum Flaw
@@ -20,17 +21,16 @@ public sealed class PlacementLawTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Flaws))]
+    [Trait(Tier.Name, Tier.Fast)]
     public Task An_export_of_a_killed_agent_is_red_only_with_the_bug_in_a_few_runs(Flaw flaw) =>
         AssertLawAsync(flaw, agents: 2, runs: 4);
 
     [Theory]
     [MemberData(nameof(Flaws))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public Task An_export_of_a_killed_agent_is_red_only_with_the_bug_in_twenty_runs(Flaw flaw) =>
         AssertLawAsync(flaw, agents: 3, runs: 20);
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_hits_the_replacement_of_an_earlier_failure_on_any_agent()
     {
         var run = StartWithSharedAgent(flaw: null, agents: 2, "tasks force task(work-1) KILLED");
@@ -91,6 +91,7 @@ public sealed class PlacementLawTests
     [InlineData("do = 'agents kill all', together = 2, placement.agents = []", "at least one")]
     [InlineData("do = 'agents kill all', together = 2, placement.agent = ['S0']", "did you mean")]
     [InlineData("do = 'agents kill all', together = 2, placement.from_job = 2", "agents")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_wrong_number_or_action_for_together_is_refused(string step, string hint)
     {
         var loaded =

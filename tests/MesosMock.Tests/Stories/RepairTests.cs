@@ -3,6 +3,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Stories;
 
 /// <summary>A repair is a step of the story that it ends.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class RepairTests
 {
     private const string Cut = "agents partition agent(S0) --return-after never";
@@ -16,6 +17,7 @@ public sealed class RepairTests
         "agents heal agent(S0)", "undo the failures of agent S0", Bug.KeepsReplacedTasks, false)]
     [InlineData("undo", "undo", Bug.KeepsReplacedTasks, false)]
     [InlineData("heal", "undo all failures", Bug.KeepsReplacedTasks, false)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Events_after_a_partition_is_healed_decide_the_verdict_on_that_partition(
         string line, string words, Bug bug, bool recovers)
     {
@@ -27,7 +29,7 @@ public sealed class RepairTests
         Assert.Equal(recovers ? StoryOutcome.Recovered : StoryOutcome.Failed, story.Outcome);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData($"{Cut}@20;undo@130")]
     [InlineData($"{Cut}@20;agents heal agent(S0)@130")]
     [InlineData($"{CutTwo}@20;agents heal agent(S0)@130")]
@@ -109,6 +111,7 @@ public sealed class RepairTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void An_undo_restarts_the_recovery_timeout()
     {
         var lines = "agents deactivate agent(S2)@20;tasks force task({task}) FAILED@100";

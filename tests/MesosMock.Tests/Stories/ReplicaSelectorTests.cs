@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>Tests the selector fields that count replicas, on a framework whose three tasks have
 /// one name and the ids 1, 2 and 3.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ReplicaSelectorTests
 {
     private static readonly FrameworkTraits Alike =
@@ -19,6 +20,7 @@ public sealed class ReplicaSelectorTests
     [InlineData("task(db,else_replica=*)", "1 2 3")]
     [InlineData("task(db,else_replica=2,mem=4711)", "")]
     [InlineData("task(cpus=0.50,replica=3)", "3")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_selector_takes_a_name_first_and_else_the_order(string selector, string ids) =>
         Assert.Equal(ids, Find(new HandRun(Alike), selector));
 
@@ -79,6 +81,7 @@ public sealed class ReplicaSelectorTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_fault_follows_a_replica_to_its_next_launch()
     {
         var run = new HandRun(Alike);

@@ -5,6 +5,7 @@ using static MesosMock.Tests.Judging.AgreementTests;
 namespace MesosMock.Tests.Stories;
 
 /// <summary>A stop or a restart by hand is a step of its story, and replaces no cause.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class RestartLawTests
 {
     private const string Restart = "do = \"restart\"";
@@ -36,6 +37,7 @@ public sealed class RestartLawTests
 
     [SampledTheory(1)]
     [MemberData(nameof(Cases))]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_bug_that_needs_the_restart_fails_story_export_and_replay(
         Design design, When moment)
     {
@@ -55,7 +57,7 @@ public sealed class RestartLawTests
         }
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Cases))]
     public async Task A_correct_framework_passes_however_slow_its_user_is(
         Design design, When moment)
@@ -73,7 +75,7 @@ public sealed class RestartLawTests
         Assert.Equal(moment == When.After, outcome.Summary.Contains("sooner, as recorded"));
     }
 
-    [SampledTheory(2)]
+    [Theory]
     [MemberData(nameof(Designs))]
     public async Task A_stop_for_the_fix_keeps_the_cause_and_is_no_step(Design design)
     {
@@ -115,7 +117,7 @@ public sealed class RestartLawTests
         Assert.Equal(before.Judgement?.Weakness?.Text, after.Judgement?.Weakness?.Text);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.ForgetsItsId, 10, true)]
     [InlineData(Bug.ForgetsItsId, 40, false)]
     [InlineData(Bug.None, 40, true)]
@@ -168,7 +170,6 @@ public sealed class RestartLawTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_restart_hides_no_problem_that_had_lasted()
     {
         var run = new HandRun(MendedByRestart(), Options);
@@ -181,7 +182,7 @@ public sealed class RestartLawTests
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, Bug.None)).Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Bug.None)]
     [InlineData(Bug.ForgetsItsId)]
     public async Task A_restart_from_a_breakpoint_hides_neither_the_bug_nor_its_fix(Bug bug)
@@ -221,6 +222,7 @@ public sealed class RestartLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_restart_amid_a_recovery_is_not_put_off_until_its_end()
     {
         var run = new HandRun(BrokenByRestart(new()) with { Backoff = _ => 25 }, Options);
@@ -234,7 +236,6 @@ public sealed class RestartLawTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_restart_revives_no_framework_that_has_crashed()
     {
         var run = new HandRun(new(), Options);
@@ -256,7 +257,7 @@ public sealed class RestartLawTests
         Assert.True(byHand.Verdict == Verdict.Fail, byHand.Sentence);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(2, Verdict.Fail)]
     [InlineData(20, Verdict.Unclear)]
     internal async Task A_restart_that_misses_its_moment_earns_no_pass(
@@ -270,7 +271,7 @@ public sealed class RestartLawTests
         Assert.Equal(verdict, outcome.Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(Purpose.Queue, When.Before)]
     [InlineData(Purpose.Queue, When.After)]
     [InlineData(Purpose.Batch, When.Before)]
@@ -385,6 +386,7 @@ public sealed class RestartLawTests
     [InlineData($"{Twice};{Fail};2;{Disconnect};3;stop;1;start;20", 1)]
     [InlineData("fault add conn.silent --max 1;debugger;stop;1;start;20", 0)]
     [InlineData($"fault add launch.lost --max 1;{Fail};8;stop;1;start;60", 1)]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Only_the_users_stops_of_the_tested_framework_are_steps(string script, int restarts)
     {
         var run = Play(new(), script);
@@ -396,7 +398,7 @@ public sealed class RestartLawTests
         Assert.DoesNotContain("had disconnected, but", run.Export());
     }
 
-    [SampledTheory(4)]
+    [Theory]
     [InlineData($"{Fail};1;stop;1;start;20", 1)]
     [InlineData($"{Fail};1;stop;start;20", 1)]
     [InlineData($"{Fail};1;close;20", 0)]
@@ -420,7 +422,7 @@ public sealed class RestartLawTests
         Assert.Equal(restarts, run.Export().Split(Restart).Length - 1);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Designs))]
     public async Task A_restart_during_a_failover_is_repeated(Design design)
     {
@@ -474,6 +476,7 @@ public sealed class RestartLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_restart_after_a_fault_of_the_connection_is_one_stop()
     {
         var traits = Visible with { Backoff = _ => 8 };

@@ -7,20 +7,18 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>An export brings about that two tasks share an agent, in a cluster with room to spread
 /// them. A seed draws the work, the use of offers, the bug and the moment.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SharedAgentLawTests
 {
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_is_red_only_with_the_bug_for_a_few_frameworks() =>
         (await PlayAsync(first: 1, count: 6)).AssertLaw(rightMin: 1);
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_is_red_only_with_the_bug_for_many_frameworks() =>
         (await PlayAsync(first: 7, count: 90)).AssertLaw(rightMin: 0.95);
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_cannot_pass_if_the_framework_lets_no_tasks_share_an_agent()
     {
         var design = new PlacingDesign(Placing.OneAtATime, Services: 3, Stages: []);
@@ -37,7 +35,6 @@ public sealed class SharedAgentLawTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_fix_that_spreads_jobs_passes_once_the_placement_is_deleted_as_advised()
     {
         var design = new PlacingDesign(Placing.OneAtATime, Services: 0, Stages: [3]);
@@ -52,6 +49,7 @@ public sealed class SharedAgentLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_step_for_several_tasks_cannot_pass_with_only_one()
     {
         const string Text = """
@@ -110,6 +108,7 @@ public sealed class SharedAgentLawTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task Jobs_that_begin_after_the_stated_replicas_are_no_surplus()
     {
         const string Text = """

@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>The laws of the loop for batch frameworks whose bug is in one stage. A seed draws the
 /// stages, the names, the placement, the run times, the bug and the failure.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class StageLawTests
 {
     private const string Disconnect = "frameworks disconnect all";
@@ -19,11 +20,11 @@ public sealed class StageLawTests
     ];
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task An_export_strikes_in_the_stage_of_its_story_for_a_few_jobs() =>
         (await PlayAsync(first: 1, count: 6)).AssertLaw(rightMin: 1);
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_strikes_in_the_stage_of_its_story_for_many_jobs() =>
         (await PlayAsync(first: 7, count: 100)).AssertLaw(rightMin: 0.95);
 
@@ -75,6 +76,7 @@ public sealed class StageLawTests
     [InlineData("kind = 'queue'", Disconnect)]
     [InlineData("healthy = 'count(task(state=RUNNING)) > 0'", "tasks force task(sort-31) FAILED")]
     [InlineData("healthy = 'count(task(state=RUNNING)) > 0'", Disconnect)]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task An_export_waits_for_a_late_stage_of_endless_work(string stated, string line)
     {
         var design =
@@ -89,7 +91,7 @@ public sealed class StageLawTests
         Assert.Equal((Verdict.Fail, Verdict.Pass), (before.Verdict, after.Verdict));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(JobHabit.StopsAtFailure, Verdict.Fail)]
     [InlineData(JobHabit.None, Verdict.Pass)]
     internal async Task An_export_fails_if_an_earlier_failure_keeps_its_stage_from_coming(

@@ -4,6 +4,7 @@ using MesosMock.Tests.Grading;
 namespace MesosMock.Tests.Stories;
 
 /// <summary>A run that has not met the failures of its story is no pass.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class StoryComparisonTests
 {
     private const string Steps = """
@@ -21,6 +22,7 @@ public sealed class StoryComparisonTests
     [InlineData("work-0 = ['FAILED']")]
     [InlineData("'a name of another run' = ['FAILED']")]
     [InlineData("")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_run_passes_if_it_meets_all_failures_of_the_story(string told)
     {
         var result = await HandRun.PlayAsync(Steps + told, Bug.None);
@@ -28,7 +30,7 @@ public sealed class StoryComparisonTests
         Assert.Equal(Verdict.Pass, result.Verdict);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData("work-0 = ['FAILED', 'FAILED']", "told 2 FAILED for work-0, and now 1 FAILED")]
     [InlineData("work-0 = ['LOST']", "told 1 LOST for work-0, and now 1 FAILED")]
     [InlineData("a = ['FAILED']\nb = ['FAILED']", "told 1 FAILED for b, and now nothing")]
@@ -84,6 +86,7 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_difference_hides_no_failure()
     {
         var result = await HandRun.PlayAsync(Steps + "work-0 = ['LOST']", Bug.IgnoresFailed);
@@ -125,7 +128,6 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void A_ratio_names_the_work_that_a_retry_limit_has_given_up_before_it_fails()
     {
         var run = new HandRun(new FrameworkTraits { FailuresMax = 2 });
@@ -162,7 +164,6 @@ public sealed class StoryComparisonTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_export_repeats_the_earlier_failures_that_a_retry_limit_has_counted()
     {
         var traits = new FrameworkTraits { FailuresMax = 3 };

@@ -4,6 +4,7 @@ using static MesosMock.Tests.Stories.PlacingDesign;
 namespace MesosMock.Tests.Stories;
 
 /// <summary>An export strikes at the moment of its story, whatever the action is.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class StoryMomentTests
 {
     private const string SlowStart = "[cluster.emulation.task_state]\ndelay_task_starting = '8s'";
@@ -33,6 +34,7 @@ public sealed class StoryMomentTests
 
     [SampledTheory(3)]
     [MemberData(nameof(Stories))]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task An_export_strikes_while_the_tasks_start_if_its_story_did(
         string line, int services, string stated)
     {
@@ -47,7 +49,7 @@ public sealed class StoryMomentTests
         Assert.InRange(again.Staging, services == 0 && line.Contains('{') ? 1 : 3, 3);
     }
 
-    [SampledTheory(3)]
+    [Theory]
     [MemberData(nameof(Stories))]
     public async Task An_export_waits_for_the_acknowledgements_that_its_story_had_behind_it(
         string line, int services, string stated)
@@ -89,6 +91,7 @@ public sealed class StoryMomentTests
     [Theory]
     [InlineData("tasks force task(work-1) FAILED", "")]
     [InlineData("agents kill task(work-1) --detect 1s", ", together = 1")]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_export_of_one_failure_has_only_the_action_between_two_waits(
         string line, string keys)
     {

@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>All parts of the mock agree on which task replaced which, for each style of names and
 /// ids. The truth is the work for which the framework has made an id.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SuccessionTests
 {
     private const string Victim = "work-1";
@@ -31,6 +32,7 @@ public sealed class SuccessionTests
 
     [Theory]
     [MemberData(nameof(StyleNames))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_story_the_lanes_and_the_cursor_find_the_same_replacement(string style)
     {
         var run = new HandRun(TraitsOf(style));
@@ -50,7 +52,7 @@ public sealed class SuccessionTests
         Assert.Single(lanes.DistinctBy(lane => lane.Work));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(StyleNames))]
     public void A_crash_loop_stays_with_its_work_and_the_linter_sees_it(string style)
     {
@@ -64,7 +66,7 @@ public sealed class SuccessionTests
         Assert.Contains("LAUNCH-NO-PAUSE", story.Findings.Select(finding => finding.Rule));
     }
 
-    [SampledTheory(3)]
+    [Theory]
     [MemberData(nameof(StyleNames))]
     public void A_replaced_task_that_comes_back_is_a_second_copy_also_early_in_a_run(string style)
     {
@@ -81,6 +83,7 @@ public sealed class SuccessionTests
 
     [SampledTheory(2)]
     [MemberData(nameof(StylesWithSigns))]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Of_two_failed_tasks_the_one_without_a_replacement_is_missing(string style)
     {
         var run = new HandRun(TraitsOf(style) with { ForgottenWork = Victim });

@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>A run hits no more than its story, or else its failure does not count. The framework
 /// always puts work-0 and work-2 on one agent, and work-1 on the other.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SurplusHarmTests
 {
     private const string BlamedInPair = "agents gone task(work-0) task(work-1)";
@@ -17,6 +18,7 @@ public sealed class SurplusHarmTests
     [InlineData(BlamedInPair)]
     [InlineData("tasks force task(work-0) task(work-1) LOST")]
     [InlineData("fault add agent.gone-by-operator --target task:work-2,work-1 --mode all")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task One_agent_will_do_if_the_blamed_task_has_a_similar_neighbour(string line)
     {
         var mended = await HandRun.PlayAsync(FileOf(line), () => Replacing(2));
@@ -39,7 +41,7 @@ public sealed class SurplusHarmTests
         Assert.Equal((Verdict.Pass, 1), OutcomeOf(await HandRun.PlayAsync(text, traits)));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(BlamedAlone)]
     [InlineData(Partition)]
     [InlineData("agents gone task(work-0) agent(S0,S1)")]
@@ -69,7 +71,6 @@ public sealed class SurplusHarmTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task After_too_many_agents_the_pair_and_the_blamed_task_are_hit_in_turn()
     {
         var text = FileOf(BlamedAlone);
@@ -84,7 +85,7 @@ public sealed class SurplusHarmTests
         Assert.Equal((Verdict.Fail, 3), OutcomeOf(ofBlamed));
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [InlineData(2, Bug.None, "it hit 3 tasks, the story only 2")]
     [InlineData(3, Bug.CrashesAtSecondEnd, "it hit 3 tasks, the story only 2")]
     [InlineData(1, Bug.None, null)]
@@ -99,6 +100,7 @@ public sealed class SurplusHarmTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task More_agents_do_not_excuse_a_task_that_runs_twice()
     {
         var result = await HandRun.PlayAsync(FileOf(Partition), Bug.KeepsReplacedTasks);
@@ -140,7 +142,6 @@ public sealed class SurplusHarmTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_export_of_an_agent_with_one_task_knows_when_it_has_hit_two()
     {
         var run = new HandRun(Replacing(0));

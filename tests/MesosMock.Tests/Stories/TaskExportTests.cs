@@ -4,11 +4,13 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>The export of failed tasks does no more than its story, and says if it does less.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class TaskExportTests
 {
     private static readonly PlacingDesign Three = new(Placing.OneAtATime, Services: 3, []);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_step_on_two_services_leaves_other_work_on_their_agents_alone()
     {
         const string Text = """
@@ -54,6 +56,7 @@ public sealed class TaskExportTests
     [InlineData("on_one_agent = 3", "3 failed tasks of one agent (this run had 2)")]
     [InlineData("of_one_work = 2", "2 failures of the same work (this run had 1)")]
     [InlineData("agents = 2", "2 agents with failed tasks (this run had 1)")]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task A_pass_says_which_count_of_the_story_it_lacks(string count, string clause)
     {
         var text = $$"""
