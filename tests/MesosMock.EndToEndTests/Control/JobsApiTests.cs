@@ -5,6 +5,7 @@ using MesosMock.Testing;
 namespace MesosMock.EndToEndTests.Control;
 
 /// <summary>The control API and <c>ctl</c> tell of a job that its framework has dropped.</summary>
+[LongTests]
 public sealed class JobsApiTests
 {
     [Fact]

@@ -8,6 +8,7 @@ using MesosMock.Simulation.Targets;
 namespace MesosMock.EndToEndTests.Control;
 
 /// <summary><c>openapi.json</c> says what the control API does: no more and no less.</summary>
+[LongTests]
 public sealed class OpenApiTests : IDisposable
 {
     private const string Output = "GET output";

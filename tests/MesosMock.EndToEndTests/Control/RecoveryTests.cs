@@ -4,6 +4,7 @@ using MesosMock.Testing;
 namespace MesosMock.EndToEndTests.Control;
 
 /// <summary>Tests the control API's route <c>recovery</c> with the demo framework.</summary>
+[LongTests]
 public sealed class RecoveryTests
 {
     [Theory]

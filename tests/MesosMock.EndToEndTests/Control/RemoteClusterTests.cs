@@ -185,6 +185,7 @@ public sealed class RemoteClusterTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Races)]
     public async Task A_remote_console_marks_its_picture_as_stale_on_a_dead_link()
     {
         await using var master = await OwnMaster.StartInRealTimeAsync();

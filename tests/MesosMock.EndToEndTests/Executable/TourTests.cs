@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>Plays the README's tour without a terminal, on every system.</summary>
+[LongTests]
 public sealed class TourTests
 {
     private static string ProgramName =>

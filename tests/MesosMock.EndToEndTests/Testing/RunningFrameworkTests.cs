@@ -7,6 +7,7 @@ using MesosMock.Testing;
 namespace MesosMock.EndToEndTests.Testing;
 
 /// <summary>Tests frameworks that a cluster of the test library starts.</summary>
+[LongTests]
 public sealed class RunningFrameworkTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -6,6 +6,7 @@ namespace MesosMock.SystemTests.Bindings;
 /// <summary>Each binding is installed with the commands of docs/guides/TESTING.md, and runs
 /// bindings/cases.json in its language's test runner.</summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class BindingTests
 {
     internal static readonly BindingCase[] Cases = CasesIn(Checkout.Root);

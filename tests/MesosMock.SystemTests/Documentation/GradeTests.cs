@@ -2,6 +2,7 @@ namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>Runs the example command in docs/guides/GRADE.md, in real time.</summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class GradeTests
 {
     /// <summary>The code block of docs/guides/GRADE.md in a given language.</summary>

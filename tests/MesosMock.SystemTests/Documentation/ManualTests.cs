@@ -10,6 +10,7 @@ namespace MesosMock.SystemTests.Documentation;
 /// mock or need a terminal. Only ports and the paths of built programs are replaced.
 /// </summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class ManualTests : IDisposable
 {
     private const string Port = "5050";

@@ -3,6 +3,7 @@ namespace MesosMock.SystemTests.Documentation;
 /// <summary>Tests the scripts of docs/guides/CONTAINERS.md and docs/guides/CONTROL.md, in a plain
 /// shell.</summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class ReadmeScriptTests
 {
     private static readonly CodeBlock[] Blocks =

@@ -4,6 +4,7 @@ namespace MesosMock.SystemTests.Documentation;
 
 /// <summary>Follows docs/TUTORIAL.md, with its commands and keys.</summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class TutorialTests
 {
     [FactWith("tmux", "bash", "python3")]

@@ -5,6 +5,7 @@ namespace MesosMock.SystemTests.Page;
 /// <summary>Tests the mock's web page in Chromium. The test steps are in the scripts beside this
 /// file.</summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class BrowserTests
 {
     [BrowserTheory]

@@ -7,6 +7,7 @@ namespace MesosMock.SystemTests.Pictures;
 /// FirstCommandTests plays the tour.</summary>
 [Trait(Tier.Name, Tier.System)]
 [Trait(ManualPictures.TraitName, ManualPictures.TraitValue)]
+[LongTests]
 public sealed class PictureTests
 {
     private const string Sample = "samples/python/framework.py";

@@ -9,6 +9,7 @@ namespace MesosMock.SystemTests.Recipes;
 /// <c>Host</c> header that the container's name would give.
 /// </summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class RecipeTests : IAsyncLifetime, IDisposable
 {
     private const string Listening = "listening on ";

@@ -6,6 +6,7 @@ namespace MesosMock.SystemTests.Samples;
 
 /// <summary>Runs the sample frameworks with the commands in docs/guides/SAMPLES.md.</summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class SampleTests
 {
     private const string Master = "http://127.0.0.1:5050";

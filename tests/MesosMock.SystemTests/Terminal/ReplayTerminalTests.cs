@@ -3,6 +3,7 @@ namespace MesosMock.SystemTests.Terminal;
 /// <summary>Tests the console workflow from a crash of the Python sample to a test for that bug.
 /// </summary>
 [Trait(Tier.Name, Tier.System)]
+[LongTests]
 public sealed class ReplayTerminalTests
 {
     private static readonly SampleBug CrashesAtDrop = new(

@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The laws of the board, on drawn clusters, terminals, keys and failures. They read the
 /// characters that the board draws, and take the truth from the snapshot.</summary>
+[LongTests]
 public sealed class BoardLawTests
 {
     private const int Rounds = 6;

@@ -4,6 +4,7 @@ namespace MesosMock.Tests.Grading;
 
 /// <summary><c>grade</c> does not blame correct frameworks of common designs.</summary>
 [Trait(Tier.Name, Tier.Verdicts)]
+[LongTests]
 public sealed class DesignTests
 {
     internal static readonly Dictionary<string, FrameworkTraits> Designs = new()

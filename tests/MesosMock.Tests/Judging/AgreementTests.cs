@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>A story, its export, a scenario, a check of <c>grade</c>, <c>expect_recovery</c> and a
 /// plain wait give the same verdict on each failure.</summary>
+[LongTests]
 public sealed partial class AgreementTests
 {
     internal const string Fail = "tasks force task({task}) FAILED";

@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Judging;
 
 /// <summary>A framework's line agrees with the stories and with a wait for <c>steady</c>, for each
 /// design and each bug of the test framework, under random failures.</summary>
+[LongTests]
 public sealed class HealthLawTests
 {
     private const int Actions = 6;

@@ -4,6 +4,7 @@ using MesosMock.Tests.Stories;
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Tests the verdicts on thirty random actions, some of which overlap.</summary>
+[LongTests]
 public sealed class RandomActionTests
 {
     private const string Any = "--mode one";

@@ -2,6 +2,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>However agents were made to fail, the export is no plain pass with a bug that needs two
 /// tasks to fail together, and never red without it.</summary>
+[LongTests]
 public sealed class AgentFailureLawTests
 {
     private const string Configured = "[[cluster.fault]]";

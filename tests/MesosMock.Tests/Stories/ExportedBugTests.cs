@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>When a story reveals a framework bug, the scenario exported from it fails until the bug
 /// is fixed.</summary>
+[LongTests]
 public sealed class ExportedBugTests
 {
     private const string Fail = "tasks force task({task}) FAILED";

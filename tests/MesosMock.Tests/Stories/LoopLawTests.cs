@@ -3,6 +3,7 @@ namespace MesosMock.Tests.Stories;
 /// <summary>The laws of the loop, for frameworks and failures that a seed draws: a story is red
 /// only for a mistake, and its replay and its export tell unchanged from mended code. No
 /// configuration states a time limit.</summary>
+[LongTests]
 public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     [Fact]

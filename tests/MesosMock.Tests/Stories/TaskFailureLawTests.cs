@@ -2,6 +2,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>However tasks were made to fail while their agents stayed, the export is no plain pass
 /// with a bug that needs two of them to fail together, and never red without it.</summary>
+[LongTests]
 public sealed class TaskFailureLawTests
 {
     private static readonly string[] OfOneAgent =
