@@ -43,13 +43,15 @@ jobs:
       matrix:
         os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 30
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: "10.0.x"
       - run: dotnet test
+      - run: dotnet test tests/MesosMock.Tests --no-build --filter Tier=verdicts
+      - run: dotnet test tests/MesosMock.EndToEndTests --no-build --filter Tier=races
 
   image:
     runs-on: ubuntu-24.04
