@@ -28,6 +28,7 @@ public sealed class DemoSurvivalTests
     ];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Races)]
     [MemberData(nameof(FirstTier))]
     public async Task After_each_tier_1_fault_the_demo_framework_runs_one_copy_of_every_task(
         string fault)

@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>The laws of the board, on drawn clusters, terminals, keys and failures. They read the
 /// characters that the board draws, and take the truth from the snapshot.</summary>
 [LongTests]
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class BoardLawTests
 {
     private const int Rounds = 6;
@@ -31,7 +32,6 @@ public sealed class BoardLawTests
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
 
     [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Seeds))]
     public void Each_agent_appears_once_no_trouble_is_hidden_and_no_failure_moves_an_agent(
         int block)
@@ -58,7 +58,7 @@ public sealed class BoardLawTests
         Assert.InRange(troubles, 100, int.MaxValue);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Seeds))]
     public void The_cursor_keeps_its_subject_in_each_terminal_and_one_key_visits_all_trouble(
         int block)
@@ -88,7 +88,7 @@ public sealed class BoardLawTests
         Assert.InRange(troubles, 2, int.MaxValue);
     }
 
-    [SampledTheory(1)]
+    [Theory]
     [MemberData(nameof(Seeds))]
     public void Enter_leads_from_any_cell_to_a_size_with_tasks_and_Escape_leads_back(int block)
     {

@@ -14,6 +14,7 @@ public sealed partial class FolderEdgeTests
         ["Lint", "Stories", "Judging", "Waits", "Timelines"];
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData("Server", "Loop", "Control")]
     [InlineData("Server", "Streams", "Endpoints")]
     [InlineData("Server", "Security", "Control")]
@@ -34,6 +35,7 @@ public sealed partial class FolderEdgeTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void No_subfolder_of_the_server_project_uses_a_type_of_the_project_root()
     {
         var folders = FoldersOf("Server");
@@ -81,6 +83,7 @@ public sealed partial class FolderEdgeTests
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData("class A { Problem? Problem { get; } }", 1)]
     [InlineData("class A { object B => Problem.None; }", 1)]
     [InlineData("class A { string Problem { get; } int B => Problem.Length; }", 0)]

@@ -72,10 +72,12 @@ public sealed partial class TidyTests
         file => Matching(WithoutComments(file), file, ThisMember()));
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void No_product_code_nests_a_branch_or_assignment_inside_another_expression() => Refuse(
         file => file.IsTest ? [] : DenseStatements.Find(file));
 
     [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [InlineData("_ = marks > 0 ? line.Add(marks) : line;", true)]
     [InlineData("_ = isNew && seen.Add(id);", true)]
     [InlineData("(_view, _count) = (null, 0);", true)]

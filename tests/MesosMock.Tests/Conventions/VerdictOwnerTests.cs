@@ -29,6 +29,7 @@ public sealed class VerdictOwnerTests
     /// <summary>Reads the compiled code, since <c>new(…)</c> and <c>with</c> name no type in the
     /// source.</summary>
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void Only_the_listed_files_create_or_change_a_verdict()
     {
         var creators =
@@ -42,6 +43,7 @@ public sealed class VerdictOwnerTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public void No_file_that_creates_a_verdict_has_a_sentence()
     {
         var sentences =

@@ -16,7 +16,8 @@ public sealed class HealthLawTests
 
     public static TheoryData<Bug> Bugs => [.. Enum.GetValues<Bug>()];
 
-    [SampledTheory(1)]
+    [Theory]
+    [Trait(Tier.Name, Tier.Verdicts)]
     [MemberData(nameof(Designs))]
     public void The_line_of_each_design_agrees_with_its_judges(string design)
     {
