@@ -37,7 +37,8 @@ internal static class ReleasedFiles
         ("dbab511", "db1db1bfc4854049"),
         ("3f08835", "f8c40cbb1f99f5f7"),
         ("a2d0276", "93e78ed18413263c"),
-        (Cumulative, "ec707f95155bc021"),
+        ("752c052", "b5f4ecf4a9c311b8"),
+        (Cumulative, "dcea3ee0fc32b769"),
     ];
 
     /// <summary>The same for all folders that have a list of checksums.</summary>
