@@ -16,8 +16,8 @@ internal static class ActiveChangeText
     public static Tone ToneOf(AgentCondition condition) => condition switch
     {
         AgentCondition.Well => Tone.Running,
-        AgentCondition.Dead or AgentCondition.Gone => Tone.Failed,
-        AgentCondition.CutOff or AgentCondition.Disconnected => Tone.Unreachable,
+        AgentCondition.Killed or AgentCondition.Gone => Tone.Failed,
+        AgentCondition.Partitioned or AgentCondition.Disconnected => Tone.Unreachable,
         AgentCondition.Removed => Tone.Away,
         _ => Tone.Changing,
     };

@@ -270,14 +270,14 @@ internal sealed class AgentsPane : TablePane<AgentView>
             _ => (Tone.Running, "registered"),
         };
         var mark = $"{TaskStateText.SignOf(tone)} ";
-        if (agent.Condition == AgentCondition.Dead)
+        if (agent.Condition == AgentCondition.Killed)
         {
             tone = Tone.Failed;
             mark = $"{ThemeMarks.Failed} dead · ";
         }
 
         line.In(tone).Add(mark).Add(word);
-        if (agent is { Status: AgentStatus.Unreachable, Condition: AgentCondition.CutOff })
+        if (agent is { Status: AgentStatus.Unreachable, Condition: AgentCondition.Partitioned })
         {
             line.Add(" · cut off");
         }

@@ -92,7 +92,7 @@ internal sealed class RepeatedFailures
         {
             Time = hit.Time,
             Steps = [.. later.Select(step => step with { After = step.After - offset })],
-            Unmended = story.Unmended is { } problem
+            OpenProblem = story.OpenProblem is { } problem
                 ? problem with { From = Durations.Max(problem.From - offset, TimeSpan.Zero) }
                 : null,
         };

@@ -42,14 +42,14 @@ internal static class RepeatedStops
         }
 
         var distance = stop.Time - story.Time;
-        before.Story = story with { Unmended = Shift(FindMended(story, stop, view), distance) };
+        before.Story = story with { OpenProblem = Shift(FindMended(story, stop, view), distance) };
         restart.Story = new(stop.Sequence, stop.Time, story.Line, story.Effect)
         {
             Outcome = story.Outcome,
             End = story.End,
             Judgement = story.Judgement,
             CauseAtStop = story.CauseAtStop,
-            Unmended = Shift(story.Unmended, -distance),
+            OpenProblem = Shift(story.OpenProblem, -distance),
         };
 
         static LastingProblem? Shift(LastingProblem? problem, TimeSpan span) => problem is null
@@ -63,7 +63,7 @@ internal static class RepeatedStops
     /// </summary>
     private static LastingProblem? FindMended(ActionStory story, ManualStop stop, ClusterView view)
     {
-        if (stop.Unmended is not { } problem)
+        if (stop.OpenProblem is not { } problem)
         {
             return null;
         }

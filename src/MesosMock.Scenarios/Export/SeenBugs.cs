@@ -244,7 +244,7 @@ internal sealed class SeenBugs
     {
         var firstEvent =
             story.Steps.FirstOrDefault(step => step.IsCaused && step.Kind == StoryStepKind.Told);
-        return story.Lapse?.After ?? story.Unmended?.From ?? firstEvent?.After ?? TimeSpan.Zero;
+        return story.Lapse?.After ?? story.OpenProblem?.From ?? firstEvent?.After ?? TimeSpan.Zero;
     }
 
     /// <summary>The problem after a step on which the scenario will fail; null for none.</summary>
@@ -259,7 +259,7 @@ internal sealed class SeenBugs
 
     private LastingProblem? FindLasting(WrittenStep step)
     {
-        if (step.Story?.Unmended is not { } problem)
+        if (step.Story?.OpenProblem is not { } problem)
         {
             return null;
         }

@@ -456,7 +456,7 @@ internal sealed class StepList
 
         var sequence = action.Entry.Sequence;
         var recovery =
-            action.Hit?.MendedAfter ?? _stories.GetValueOrDefault(sequence)?.RecoveredAfter;
+            action.Hit?.ReplacedAfter ?? _stories.GetValueOrDefault(sequence)?.RecoveredAfter;
         Instant[] recoveries = [_recoveredAt, action.Entry.Time + (recovery ?? TimeSpan.Zero)];
         _recoveredAt = recoveries.Max();
         _lastPlannedChange = FindPlannedChanges(step).Append(_lastPlannedChange).Max();

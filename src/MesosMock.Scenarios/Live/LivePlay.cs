@@ -354,7 +354,7 @@ internal sealed class LivePlay(
 
         var healable = view.ActiveChanges.Where(item =>
             item.Kind is ActiveChangeKind.Fault or ActiveChangeKind.Framework
-            || item.Condition is AgentCondition.CutOff or AgentCondition.Deactivated);
+            || item.Condition is AgentCondition.Partitioned or AgentCondition.Deactivated);
         var linesBefore = before.ActiveChanges.Select(item => item.EndLine);
         var newLines = healable.Select(item => item.EndLine).Except(linesBefore);
         foreach (var line in newLines)

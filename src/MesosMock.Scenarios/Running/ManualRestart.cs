@@ -122,7 +122,7 @@ internal sealed class ManualRestart(ScenarioRun run)
     {
         var stories = run.Cluster.Simulator.Observers.Stories.Drafts.Select(story => story.Stops);
         var mayHaveHelped = stories.SelectMany(story => story.Steps)
-            .Any(stop => stop.Unmended is not null && !_askedStops.Contains(stop.Sequence));
+            .Any(stop => stop.OpenProblem is not null && !_askedStops.Contains(stop.Sequence));
         var cause = stories.LastOrDefault(story => story.Cause is not null)?.Cause;
         return new(mayHaveHelped ? Helped : _missed, cause, _unverified);
     }

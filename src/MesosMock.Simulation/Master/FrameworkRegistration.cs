@@ -191,7 +191,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
         simulator.FrameworkTable.Forget(framework);
     }
 
-    public void CutOff(Framework framework)
+    public void CloseStream(Framework framework)
     {
         if (framework.StreamId is { } stream)
         {
@@ -204,7 +204,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     public void Fail(Framework framework, string message)
     {
         simulator.Send(framework, Error(message));
-        CutOff(framework);
+        CloseStream(framework);
     }
 
     public void StopWaitingFor(Framework framework) =>

@@ -18,7 +18,7 @@ internal static class StoryCopies
             Overlaps =
                 codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
             Suggestion = codec.PartOrNull(source?.Suggestion, CopySuggestion),
-            Unmended = codec.PartOrNull(source?.Unmended, CopyUnmended),
+            OpenProblem = codec.PartOrNull(source?.OpenProblem, CopyOpenProblem, "Unmended"),
             Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),
             Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
             Related =
@@ -105,7 +105,7 @@ internal static class StoryCopies
         codec.Name(source?.Framework))
     {
         Return = codec.PartOrNull(source?.Return, CopyReturn),
-        Unmended = codec.PartOrNull(source?.Unmended, CopyUnmended),
+        OpenProblem = codec.PartOrNull(source?.OpenProblem, CopyOpenProblem),
     };
 
     private static ManualReturn CopyReturn(ViewCodec codec, ManualReturn? source) => new(
@@ -139,14 +139,14 @@ internal static class StoryCopies
         Firings = codec.Number(source?.Firings),
         Replicas = codec.Number(source?.Replicas),
         Running = codec.Number(source?.Running),
-        MendedAfter = codec.Number(source?.MendedAfter),
+        ReplacedAfter = codec.Number(source?.ReplacedAfter),
         IsAcknowledged = codec.Flag(source?.IsAcknowledged),
     };
 
-    private static StoryRepair CopyRepair(ViewCodec codec, StoryRepair? source) => new(
+    private static StoryUndo CopyRepair(ViewCodec codec, StoryUndo? source) => new(
         codec.Number(source?.Sequence),
         codec.Number(source?.Time),
-        codec.PartOrNull(source?.Unmended, CopyUnmended))
+        codec.PartOrNull(source?.OpenProblem, CopyOpenProblem))
     {
         Title = codec.Text(source?.Title),
     };
@@ -216,7 +216,7 @@ internal static class StoryCopies
         codec.Text(source?.Text),
         codec.Text(source?.Line));
 
-    private static LastingProblem CopyUnmended(ViewCodec codec, LastingProblem? source) => new(
+    private static LastingProblem CopyOpenProblem(ViewCodec codec, LastingProblem? source) => new(
         codec.Number(source?.From),
         codec.Number(source?.Length),
         codec.Text(source?.Text));

@@ -171,8 +171,8 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         is AgentCondition.Deactivated or AgentCondition.Drained or AgentCondition.Draining;
 
     private static bool IsOutage(AgentCondition condition) => condition
-        is AgentCondition.Restarting or AgentCondition.Disconnected or AgentCondition.CutOff
-        or AgentCondition.Dead;
+        is AgentCondition.Restarting or AgentCondition.Disconnected or AgentCondition.Partitioned
+        or AgentCondition.Killed;
 
     private static ActiveChange DescribeStarved(FrameworkView framework)
     {

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Views;
 
-/// <summary>An agent's actual condition, the worst last. The master knows less: it sees both a dead
-/// agent and a partitioned one as unreachable.</summary>
+/// <summary>An agent's actual condition, the worst last. The master knows less: it sees both a
+/// killed agent and a partitioned one as unreachable.</summary>
 internal enum AgentCondition
 {
     Well,
@@ -17,8 +17,8 @@ internal enum AgentCondition
 
     Restarting,
     Disconnected,
-    CutOff,
-    Dead,
+    Partitioned,
+    Killed,
 }
 
 internal static class AgentConditions
@@ -27,11 +27,11 @@ internal static class AgentConditions
     {
         { Status: AgentStatus.Removed } => AgentCondition.Removed,
         { Status: AgentStatus.Gone } => AgentCondition.Gone,
-        _ when outage == AgentOutageKind.Killed => AgentCondition.Dead,
-        { IsPartitioned: true } => AgentCondition.CutOff,
+        _ when outage == AgentOutageKind.Killed => AgentCondition.Killed,
+        { IsPartitioned: true } => AgentCondition.Partitioned,
         _ when outage is AgentOutageKind.Restarting or AgentOutageKind.LosingId =>
             AgentCondition.Restarting,
-        { Status: AgentStatus.Unreachable } => AgentCondition.CutOff,
+        { Status: AgentStatus.Unreachable } => AgentCondition.Partitioned,
         { Status: AgentStatus.Disconnected } => AgentCondition.Disconnected,
         { Status: AgentStatus.Awaited } => AgentCondition.Awaited,
         _ when FindDeactivation(agent) is { } deactivation => deactivation,
@@ -48,14 +48,13 @@ internal static class AgentConditions
         _ => null,
     };
 
-    public static string WordOf(AgentCondition condition) => condition switch
+    public static string WordOf(AgentCondition condition) =>
+        condition == AgentCondition.Awaited ? "reregistering" : TextTypes.WordOf(condition);
+
+    public static string ReleasedWordOf(AgentCondition condition) => condition switch
     {
-        AgentCondition.CutOff => "partitioned",
-        AgentCondition.Dead => "killed",
-        AgentCondition.Awaited => "reregistering",
+        AgentCondition.Partitioned => "cut off",
+        AgentCondition.Killed => "dead",
         _ => TextTypes.WordOf(condition),
     };
-
-    public static string ReleasedWordOf(AgentCondition condition) =>
-        condition == AgentCondition.CutOff ? "cut off" : TextTypes.WordOf(condition);
 }

@@ -272,8 +272,8 @@ public sealed class BoardLawTests
         /// </summary>
         private static string SignsOf(AgentView agent) => agent.Condition switch
         {
-            AgentCondition.Dead or AgentCondition.Gone => "✖",
-            AgentCondition.CutOff or AgentCondition.Disconnected => "✖?",
+            AgentCondition.Killed or AgentCondition.Gone => "✖",
+            AgentCondition.Partitioned or AgentCondition.Disconnected => "✖?",
             AgentCondition.Well => "✖?!",
             _ => "✖?!◐◌",
         };

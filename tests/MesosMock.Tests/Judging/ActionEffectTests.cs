@@ -174,7 +174,7 @@ public sealed class ActionEffectTests
 
         run.Play("wait 5; heal; wait 5");
 
-        Assert.Equal(TimeSpan.FromSeconds(10), run.Hand.Stories[0].Unmended?.Length);
+        Assert.Equal(TimeSpan.FromSeconds(10), run.Hand.Stories[0].OpenProblem?.Length);
     }
 
     [Fact]

@@ -99,7 +99,7 @@ public sealed class StoryTests
         var run = new HandRun(Bug.IgnoresFailed);
         run.Act("fault add kill.lost", 0);
 
-        Assert.NotNull(run.Act(Fail, 30).Unmended);
+        Assert.NotNull(run.Act(Fail, 30).OpenProblem);
     }
 
     [Fact]

@@ -17,7 +17,7 @@ internal static class ExpectationKeys
     /// or for ever without one.</summary>
     public static bool HasLastingProblem(ConsoleContext context) =>
         context.View is { StoriesByLastAction: [.., var story] } view
-        && story is { IsDisturbed: true, Unmended: { } problem }
+        && story is { IsDisturbed: true, OpenProblem: { } problem }
         && problem.Length >= LongProblem * view.Clock.Speed
         && (story.TimeLeft > LongProblem
             || (view.Options.Design.HasNoTimeLimit && story.Verdict == Verdict.Open));

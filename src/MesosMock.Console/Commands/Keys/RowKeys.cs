@@ -29,7 +29,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
             FindRank = () => IsInOffers ? KeyRank.Last : KeyRank.Usual,
         },
         OnRows("cut-off", "c",
-            "partitions the agent for a minute, or disconnects the framework", CutOff) with
+            "partitions the agent for a minute, or disconnects the framework", Partition) with
         {
             // The label would not be true of a framework.
             FindRank = () => findKind() == TargetKind.Framework ? KeyRank.Hidden : KeyRank.Usual,
@@ -142,7 +142,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         _ => null,
     };
 
-    private static void CutOff(Selection rows, ConsoleContext context)
+    private static void Partition(Selection rows, ConsoleContext context)
     {
         if (rows.Kind == TargetKind.Framework)
         {

@@ -131,7 +131,7 @@ internal sealed class BoardAgent(AgentView first)
         var tone = ActiveChangeText.ToneOf(View.Condition);
         if (tone is Tone.Failed or Tone.Unreachable)
         {
-            return tone == Tone.Failed ? AgentTrouble.Dead : AgentTrouble.CutOff;
+            return tone == Tone.Failed ? AgentTrouble.Killed : AgentTrouble.Partitioned;
         }
 
         // The list decides, since a new task may have taken the id of one that has failed.
@@ -174,6 +174,6 @@ internal enum AgentTrouble
     /// <summary>A task has failed, is unhealthy or unreachable, runs twice, or its launch was
     /// refused.</summary>
     Task,
-    CutOff,
-    Dead,
+    Partitioned,
+    Killed,
 }

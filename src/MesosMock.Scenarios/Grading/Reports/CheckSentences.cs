@@ -63,7 +63,7 @@ internal sealed class CheckSentences(
         CheckReason.UnmetClaim(var step, var source) => ClaimOf(step, source),
         CheckReason.LongJobs when judged.Problem is { } problem => JudgementText.Still(problem),
         CheckReason.Slow => JudgementText.Slow,
-        CheckReason.Unmended(var problem) => JudgementText.Still(problem),
+        CheckReason.OpenProblem(var problem) => JudgementText.Still(problem),
         CheckReason.NotRelaunched(var problem) => JudgementText.Still(problem),
         CheckReason.MayBePolicy(var problem) => JudgementText.Still(problem),
         CheckReason.FailedLiveness(var problem, IsAfterRestart: true) =>
@@ -95,7 +95,7 @@ internal sealed class CheckSentences(
         CheckReason.NoRetry => "it does not retry a failed job, and launched no other",
         CheckReason.Slow(var step) => DescribeSlowness(step),
         CheckReason.Harmed(var problem) => problem.Text,
-        CheckReason.Unmended(var problem) => Describe(problem),
+        CheckReason.OpenProblem(var problem) => Describe(problem),
         CheckReason.NotRelaunched(var problem) => $"{Describe(problem)}; {DescribeOffers()}",
         CheckReason.MayBePolicy(var problem) => $"{Describe(problem)}; {DescribePolicy()}",
         CheckReason.FailedLiveness liveness => Describe(liveness, judged.Verdict),

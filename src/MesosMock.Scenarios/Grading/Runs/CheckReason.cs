@@ -50,7 +50,7 @@ internal abstract record CheckReason
 
     /// <summary>A problem that no relaunch would mend has ended the wait for the
     /// recovery.</summary>
-    public sealed record Unmended(Problem Problem) : CheckReason;
+    public sealed record OpenProblem(Problem Problem) : CheckReason;
 
     public sealed record NotRelaunched(Problem Problem) : CheckReason;
 

@@ -482,7 +482,7 @@ internal sealed class CheckVerdict(
         var mayStillRelaunch = problem.Damage == Damage.Lost && !problem.IsFinal;
         if (!mayStillRelaunch)
         {
-            return Failed(plain, problem.Damage, new CheckReason.Unmended(problem), problem);
+            return Failed(plain, problem.Damage, new CheckReason.OpenProblem(problem), problem);
         }
 
         var isAtEndOfRound =

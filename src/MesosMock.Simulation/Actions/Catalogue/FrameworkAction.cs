@@ -26,7 +26,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             Refuse = RefuseDisconnected,
             Forecast = ForecastDisconnect,
             Describe = (_, _) => "disconnected",
-            Act = (framework, context) => context.Simulator.Frameworks.CutOff(framework),
+            Act = (framework, context) => context.Simulator.Frameworks.CloseStream(framework),
         },
         new(new ActionInfo(
             "frameworks reset",
@@ -118,7 +118,7 @@ internal sealed class FrameworkAction(ActionInfo info)
             Describe = (frameworks, _) => $"expired; {Ended(frameworks)}",
             Act = (framework, context) =>
             {
-                context.Simulator.Frameworks.CutOff(framework);
+                context.Simulator.Frameworks.CloseStream(framework);
                 context.Simulator.Frameworks.Remove(framework);
             },
         },

@@ -51,7 +51,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// A problem that lasted until the next action, or until now, although nothing kept the
     /// framework from recovering; null for none.
     /// </summary>
-    public LastingProblem? Unmended { get; init; }
+    public LastingProblem? OpenProblem { get; init; }
 
     /// <summary>A mistake of the framework that fails the story even after a recovery; null for
     /// none.</summary>
@@ -77,7 +77,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     } = "";
 
     /// <summary>The repair that has ended the action; null for none.</summary>
-    public StoryRepair? Repair { get; init; }
+    public StoryUndo? Repair { get; init; }
 
     /// <summary>The number of the repair that ended the story, or else of the story's own action.
     /// </summary>
@@ -139,7 +139,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     {
         StoryKind.Disturbance => true,
         StoryKind.Repair => Verdict is Verdict.Fail or Verdict.Weak
-            || Unmended?.Length >= LastingProblem.LengthMin,
+            || OpenProblem?.Length >= LastingProblem.LengthMin,
         _ => false,
     };
 
@@ -241,7 +241,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
             Outcome = Outcome,
             End = End,
             Judgement = Judgement,
-            Unmended = repair.Unmended,
+            OpenProblem = repair.OpenProblem,
         };
     }
 }
@@ -281,11 +281,11 @@ internal enum StorySource
 }
 
 /// <summary>An action that ends a story, and is shown as one of its steps.</summary>
-/// <param name="Sequence">The repair's number in the journal.</param>
-/// <param name="Time">When the repair ran.</param>
-/// <param name="Unmended">A problem that lasted after the repair, timed from the repair; null for
+/// <param name="Sequence">The undo's number in the journal.</param>
+/// <param name="Time">When the undo ran.</param>
+/// <param name="OpenProblem">A problem that lasted after the undo, timed from the undo; null for
 /// none.</param>
-internal sealed record StoryRepair(long Sequence, Instant Time, LastingProblem? Unmended)
+internal sealed record StoryUndo(long Sequence, Instant Time, LastingProblem? OpenProblem)
 {
     /// <summary>What the user did. An older mock sends none.</summary>
     public string Title

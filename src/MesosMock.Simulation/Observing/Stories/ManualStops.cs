@@ -13,7 +13,7 @@ internal sealed record ManualStop(long Sequence, Instant Time, string Framework)
     public ManualReturn? Return { get; init; }
 
     /// <summary>The story's problem at the stop, timed from the stop; null for none.</summary>
-    public LastingProblem? Unmended { get; init; }
+    public LastingProblem? OpenProblem { get; init; }
 
     public bool Covers(long entry) =>
         Sequence < entry && (Return is null || entry < Return.Sequence);

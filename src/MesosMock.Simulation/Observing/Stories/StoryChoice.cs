@@ -102,8 +102,8 @@ internal sealed record StoryChoice(long Sequence, string Title)
         var isOfOlderMock = story.Judgement is null;
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed
             || story.Verdict == Verdict.Weak;
-        var hasLastingProblem = story.Unmended?.Length >= LastingProblem.LengthMin
-            || story.Stops.Any(stop => stop.Unmended?.Length >= LastingProblem.LengthMin)
+        var hasLastingProblem = story.OpenProblem?.Length >= LastingProblem.LengthMin
+            || story.Stops.Any(stop => stop.OpenProblem?.Length >= LastingProblem.LengthMin)
             || FindStartOfLastingProblem(story) is not null;
         return !isOfOlderMock && (endsBadly || hasLastingProblem);
     }
@@ -118,11 +118,12 @@ internal sealed record StoryChoice(long Sequence, string Title)
             return overdue.Sequence;
         }
 
-        if (story.Unmended?.Length >= LastingProblem.LengthMin)
+        if (story.OpenProblem?.Length >= LastingProblem.LengthMin)
         {
             return story.Source == StorySource.Configuration ? null : story.Sequence;
         }
 
-        return story.Repair?.Unmended?.Length >= LastingProblem.LengthMin ? story.LastAction : null;
+        var outlastsUndo = story.Repair?.OpenProblem?.Length >= LastingProblem.LengthMin;
+        return outlastsUndo ? story.LastAction : null;
     }
 }

@@ -431,7 +431,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             RecoveredAfter = cause.HasHitNothing ? null : End.RecoveredAfter,
             Overlaps = [.. _overlaps],
             Suggestion = hasNoEffect ? _suggestion : null,
-            Unmended = End.Unmended,
+            OpenProblem = End.OpenProblem,
             Lapse = _lapse,
             Judgement = Shorten(decision.Judgement),
             Related = [.. _related],
@@ -493,7 +493,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             yield return new(after, StoryStepKind.Cluster, text, IsCaused: false);
         }
 
-        var isLasting = End.Unmended?.Length >= LastingProblem.LengthMin;
+        var isLasting = End.OpenProblem?.Length >= LastingProblem.LengthMin;
         var isBlamed = verdict == Verdict.Fail || (isBad && isLasting);
         foreach (var guess in JudgementText.GuessOf(isBlamed ? problem : null))
         {

@@ -25,13 +25,13 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     // Since when the framework has been to blame for its problem, and for how much real time.
     private (Instant At, TimeSpan RealTime)? _blamedSince;
     private TimeSpan _blamedFor;
-    private LastingProblem? _unmendedBefore;
+    private LastingProblem? _openProblemBefore;
     private bool _hasNextAction;
 
     // Whether another action has had an effect since the failure, or since its repair.
     private bool _hasNextEffect;
     private LastingProblem? _leftToNextAction;
-    private StoryRepair? _repair;
+    private StoryUndo? _repair;
     private bool _isRepairNewest;
     private FrameworkEnd? _frameworkEnd;
     private PlannedStep? _missed;
@@ -101,14 +101,14 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public bool LacksOnlyOtherWork =>
         Problem is { Damage: Damage.Lost } && Failures.BackAt is not null && !cause.MayRepeat;
 
-    public LastingProblem? PresentProblem => FindUnmended(start);
+    public LastingProblem? PresentProblem => FindOpenProblem(start);
 
-    public LastingProblem? Unmended => _hasNextAction ? _unmendedBefore : PresentProblem;
+    public LastingProblem? OpenProblem => _hasNextAction ? _openProblemBefore : PresentProblem;
 
     /// <summary>The <c>undo</c> or <c>heal</c> that has ended the injected failure; null for
     /// none.</summary>
-    public StoryRepair? Repair => _isRepairNewest && _repair is { } repair
-        ? repair with { Unmended = FindUnmended(repair.Time) }
+    public StoryUndo? Repair => _isRepairNewest && _repair is { } repair
+        ? repair with { OpenProblem = FindOpenProblem(repair.Time) }
         : _repair;
 
     /// <summary>Whether a ratio or a fault has kept failing things during the story. The judge's
@@ -123,7 +123,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <summary>Notes how far the story had got, since its export repeats both actions.</summary>
     public void OnNextAction()
     {
-        _unmendedBefore = Unmended;
+        _openProblemBefore = OpenProblem;
         _hasNextAction = true;
         _repair = Repair;
         _isRepairNewest = false;
@@ -134,7 +134,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         var isTimed = simulator.Observers.TimeLimits.WereOnFor(Prompt);
         var mayFail = isTimed && Problem?.AtWorst is null;
-        var problem = mayFail && !_hasNextEffect ? FindUnmended(start) : null;
+        var problem = mayFail && !_hasNextEffect ? FindOpenProblem(start) : null;
         _leftToNextAction ??= problem?.Length >= Prompt * simulator.Clock.Speed ? problem : null;
         _hasNextEffect = true;
         _isRecoveryOvertaken = LastRecovery is not null;
@@ -159,7 +159,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// injected failure.</summary>
     public void OnRepair(long action, string title)
     {
-        _repair = new StoryRepair(action, simulator.Now, Unmended: null) { Title = title };
+        _repair = new StoryUndo(action, simulator.Now, OpenProblem: null) { Title = title };
         _isRepairNewest = true;
         _hasNextEffect = false;
         _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: true) : null;
@@ -305,7 +305,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _isRecoveryOvertaken = false;
     }
 
-    private LastingProblem? FindUnmended(Instant from)
+    private LastingProblem? FindOpenProblem(Instant from)
     {
         if (Problem is not { } problem || _blamedSince is not { } since)
         {

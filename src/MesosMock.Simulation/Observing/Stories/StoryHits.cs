@@ -27,7 +27,7 @@ internal sealed record StoryHit(long Sequence, Instant Time, string? Line, Actio
     public int Running { get; init; }
 
     /// <summary>How long the framework took to launch the replacements that have come.</summary>
-    public TimeSpan MendedAfter { get; init; }
+    public TimeSpan ReplacedAfter { get; init; }
 
     /// <inheritdoc cref="StoryMoment.IsAcknowledged"/>
     public bool IsAcknowledged { get; init; }
@@ -180,7 +180,7 @@ internal sealed class StoryHits(Simulator simulator)
                 Firings = hit.Firings,
                 Replicas = _replicas,
                 Running = Math.Min(hit.Running, _replicas),
-                MendedAfter = own.Max(task => task.ReplacedAt) - hit.Time ?? TimeSpan.Zero,
+                ReplacedAfter = own.Max(task => task.ReplacedAt) - hit.Time ?? TimeSpan.Zero,
                 IsAcknowledged = hit.IsAcknowledged,
             };
         });

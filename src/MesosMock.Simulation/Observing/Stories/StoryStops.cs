@@ -47,7 +47,7 @@ internal sealed class StoryStops
         if (isCause)
         {
             var from = story.Head.Time + problem!.From - stop.Time; // it has lasted
-            stop = stop with { Unmended = problem with { From = from } };
+            stop = stop with { OpenProblem = problem with { From = from } };
         }
 
         var isLate = lasted >= _simulator.Observers.TimeLimits.OfStories.Prompt;

@@ -35,7 +35,7 @@ internal static class LaneStates
     public static string WordOf(string state) => state switch
     {
         Disconnected => "disconnected",
-        Killed => AgentConditions.WordOf(AgentCondition.Dead),
+        Killed => AgentConditions.WordOf(AgentCondition.Killed),
         "awaited" => AgentConditions.WordOf(AgentCondition.Awaited),
         _ => state.Replace("TASK_", "", StringComparison.Ordinal),
     };
