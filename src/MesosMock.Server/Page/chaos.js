@@ -40,7 +40,7 @@ const GROUPS = [
     title: "Cluster",
     buttons: [
       ["Master failover", "master failover"],
-      ["Pause time", "time pause"],
+      ["Pause time", "time pause", "toggle"],
       ["Undo", "undo"],
       ["Undo all failures", "heal", "undo"],
       ["Reset cluster", RESET, "final"],
@@ -225,7 +225,6 @@ function showResult(tone, line, text) {
   setClass(byId("result"), tone);
   setText(byId("result-line"), shorten(line));
   setText(byId("result-text"), shorten(text));
-  byId("result").scrollIntoView({ block: "nearest" });
 }
 
 function buildChaos() {

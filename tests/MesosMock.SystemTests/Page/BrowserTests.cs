@@ -13,6 +13,7 @@ public sealed class BrowserTests
     [InlineData("breaking.mjs")]
     [InlineData("guarding.mjs")]
     [InlineData("naming.mjs")]
+    [InlineData("pointing.mjs")]
     public Task The_web_page_of_the_mock_works_in_a_browser(string script) =>
         RunAsync(script, ("MESOSMOCK_PROGRAM", Path.GetFullPath(MockProgram.Path)));
 
