@@ -56,9 +56,14 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
 {
     public const string ChooseNote = "Press a key to choose.";
 
+    // The letters that move in lists. Once one has moved here, none of them runs an entry.
+    private string[] _moveLetters = [];
+
     public override string Title => title;
 
-    public string Note => note;
+    public string Note => entries.Concat(Unlisted).Any(HasLostLetter)
+        ? $"{string.Join(" and ", _moveLetters)} move now. Press Enter to choose."
+        : note;
 
     public IReadOnlyList<MenuEntry> Entries => entries;
 
@@ -77,7 +82,8 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
     {
         var entry = entries[place];
         var isPossible = entry.Reason.Length == 0;
-        line.Add(isPossible ? entry.Tone : Tone.Dim, $"{entry.Letter}  {entry.Title}");
+        var letter = HasLostLetter(entry) ? ' ' : entry.Letter;
+        line.Add(isPossible ? entry.Tone : Tone.Dim, $"{letter}  {entry.Title}");
         var end = line.Room - 1;
         var text = isPossible ? entry.CurrentNote : entry.Reason;
         const int GapAndEllipsis = 3;
@@ -90,26 +96,55 @@ internal sealed class Menu(string title, string note, IReadOnlyList<MenuEntry> e
     /// reason.</summary>
     public override bool Press(string key, ConsoleContext context)
     {
-        var run = FindHandler(key);
-        if (run is not null)
+        var run = _moveLetters.Contains(key) ? null : FindHandler(key);
+        if (run is null)
         {
-            context.Close(this);
-            run();
-            return true;
+            return MoveByOwnKey(key) || MoveAsInLists(key, context);
         }
 
-        if (KeyNames.IsCharacter(key))
+        context.Close(this);
+        run();
+
+        // A user who moves by letters goes on doing so in the menu that an entry has opened.
+        if (context.Dialog is Menu next)
+        {
+            next._moveLetters = _moveLetters;
+        }
+
+        return true;
+    }
+
+    private bool HasLostLetter(MenuEntry entry) => _moveLetters.Contains($"{entry.Letter}");
+
+    private bool MoveByOwnKey(string key) => key switch
+    {
+        "Tab" => Move("Down"),
+        "Shift-Tab" => Move("Up"),
+        _ => !KeyNames.IsCharacter(key) && Move(key),
+    };
+
+    /// <summary>Moves by j and k, or by the keys that <c>[keys]</c> has for them.</summary>
+    private bool MoveAsInLists(string key, ConsoleContext context)
+    {
+        var down = KeysOf("down");
+        var up = KeysOf("up");
+        if (!down.Contains(key) && !up.Contains(key))
         {
             return false;
         }
 
-        var moveKey = key switch
+        if (KeyNames.IsCharacter(key))
         {
-            "Tab" => "Down",
-            "Shift-Tab" => "Up",
-            _ => key,
-        };
-        return Move(moveKey);
+            _moveLetters = [.. down.Concat(up).Where(KeyNames.IsCharacter)];
+        }
+
+        return Move(down.Contains(key) ? "Down" : "Up");
+
+        IReadOnlyList<string> KeysOf(string name)
+        {
+            var bindings = context.PaneBindings();
+            return context.Keys.KeysOf(bindings.First(binding => binding.Name == name), bindings);
+        }
     }
 
     private Action? FindHandler(string key)
