@@ -259,11 +259,14 @@ internal sealed class FormView : DialogView
                     form.First = place;
                 }
             };
-            var name = new LineView(look, (index, line) => WriteName(place, index, line))
+
+            // The label reaches up to the field, so that no click falls between them.
+            var name = new LineView(
+                look, (index, line) => WriteName(place, index, line), (_, _) => SelectField(place))
             {
                 X = 1,
                 Y = i,
-                Width = nameColumns,
+                Width = nameColumns + 1,
             };
             Add(name, _fields[i]);
         }
@@ -305,8 +308,16 @@ internal sealed class FormView : DialogView
             return false;
         }
 
-        line.Add(_fields[place].HasFocus ? Tone.Key : Tone.Text, _form.Fields[place].Name);
+        var name = TextColumns.Fit(_form.Fields[place].Name, line.Room - 1);
+        line.Add(_fields[place].HasFocus ? Tone.Key : Tone.Text, name);
         return line.Room > 0;
+    }
+
+    /// <summary>Selects the field's text, too, so that typing replaces it.</summary>
+    private void SelectField(int place)
+    {
+        _fields[place].SetFocus();
+        _fields[place].SelectAll();
     }
 
     private (string Text, Tone Tone) CurrentHelp()
