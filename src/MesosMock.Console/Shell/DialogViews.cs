@@ -166,7 +166,10 @@ internal sealed class MenuView : DialogView
 
 internal sealed class QuestionView : DialogView
 {
+    private const string EnterHint = "Press y to confirm, not Enter.";
+
     private readonly Question _question;
+    private readonly LineView _hint;
     private string _shownText = "";
 
     public QuestionView(Question question, ConsoleApp app, Func<Look> look)
@@ -174,18 +177,24 @@ internal sealed class QuestionView : DialogView
     {
         _question = question;
         Height = Rows(CountRows);
-        Add(TextOf(() => (FullText(), Tone.Text), height: Dim.Fill()));
+        _hint = TextOf(() => (EnterHint, Tone.Lost), Pos.AnchorEnd(1));
+        _hint.Visible = false;
+        var textRows = Dim.Func(_ => Math.Max(0, Viewport.Height - HintRows));
+        Add(TextOf(() => (FullText(), Tone.Text), height: textRows), _hint);
         AddButton(ButtonOf(question.IsFinal ? " y confirm " : " Enter confirm ", "y", app));
         AddButton(ButtonOf(" Esc cancel ", "Esc", app));
     }
+
+    private int HintRows => _question.HasRefusedEnter ? 1 : 0;
 
     public override void Show()
     {
         // The forecast of the action's effect arrives later and needs more rows.
         var text = FullText();
-        if (_shownText != text)
+        if (_shownText != text || _hint.Visible != _question.HasRefusedEnter)
         {
             _shownText = text;
+            _hint.Visible = _question.HasRefusedEnter;
             SetNeedsLayout();
         }
 
@@ -197,7 +206,7 @@ internal sealed class QuestionView : DialogView
         const int FrameAndMarginColumns = 4;
         const int FrameAndButtonRows = 4;
         var textWidth = Math.Max(1, Frame.Width - FrameAndMarginColumns);
-        return ToneDrawing.Wrap(FullText(), textWidth).Count + FrameAndButtonRows;
+        return ToneDrawing.Wrap(FullText(), textWidth).Count + HintRows + FrameAndButtonRows;
     }
 
     private string FullText() => _question.Effect.Length > 0

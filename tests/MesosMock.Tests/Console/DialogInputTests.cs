@@ -33,6 +33,24 @@ public sealed class DialogInputTests
         Assert.Equal("LOST", Assert.IsType<Form>(console.Terminal.App.Context.Dialog).Texts[0]);
     }
 
+    [SampledTheory(1)]
+    [InlineData(80, 24)]
+    [InlineData(40, 10)]
+    [Trait(Tier.Name, Tier.Fast)]
+    public void A_question_that_only_y_confirms_says_so_after_Enter(int width, int height)
+    {
+        const string Hint = "Press y to confirm, not Enter.";
+        var console = new BoardConsole(new(2), width, height).Press("3 K");
+        Assert.DoesNotContain(Hint, console.Screen);
+
+        var screen = console.Press("Enter").Screen;
+
+        Assert.Contains(Hint, screen);
+        Assert.Contains("on agent S0", screen);
+        Assert.Empty(console.Lines);
+        Assert.Single(console.Press("y").Lines);
+    }
+
     private static HeadlessConsole Click(BoardConsole console, string label, int offset)
     {
         var rows = console.Screen.Split('\n');

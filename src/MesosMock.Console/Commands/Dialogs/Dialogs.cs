@@ -193,6 +193,9 @@ internal sealed class Question(string title, string detail, Action accept) : IDi
     /// confirms.</summary>
     public string[] ConfirmKeys { get; init; } = [];
 
+    /// <summary>Whether the user has pressed Enter, although only y confirms.</summary>
+    public bool HasRefusedEnter { get; private set; }
+
     public bool Press(string key, ConsoleContext context)
     {
         var isAcceptedEnter = key == "Enter" && !IsFinal;
@@ -203,6 +206,7 @@ internal sealed class Question(string title, string detail, Action accept) : IDi
             return true;
         }
 
+        HasRefusedEnter |= key == "Enter";
         if (key is "n" or "q")
         {
             context.Close(this);
