@@ -107,7 +107,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
     protected override Placeholder EmptyText => new("no agents");
 
     public override Selection? FindSelection() =>
-        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+        View is { } view ? Selection.Of(LiveTargets(), view) : null;
 
     public override void ApplySelection(Selection selection)
     {
@@ -178,6 +178,13 @@ internal sealed class AgentsPane : TablePane<AgentView>
         var tone = ActiveChangeText.ToneOf(row.Condition);
         return tone is Tone.Failed or Tone.Unreachable ? tone : Tone.Text;
     }
+
+    protected override string? FindEnd(AgentView row) => View?.FindAgent(row.Id)?.Status switch
+    {
+        AgentStatus.Gone => $"{ShortId.Of(row.Id.Value)} is over: gone",
+        AgentStatus.Removed or null => $"{ShortId.Of(row.Id.Value)} is over: removed",
+        _ => null,
+    };
 
     protected override AgentView FindNewest(AgentView row) => View?.FindAgent(row.Id) ?? row;
 

@@ -46,7 +46,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         : new("no frameworks", $"subscribe one at {_sources.Url}/api/v1/scheduler");
 
     public override Selection? FindSelection() =>
-        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+        View is { } view ? Selection.Of(LiveTargets(), view) : null;
 
     public override void ApplySelection(Selection selection)
     {
@@ -116,6 +116,11 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     protected override Tone ProblemToneOf(FrameworkView row) =>
         row.IsConnected ? Tone.Text : Tone.Lost;
+
+    protected override string? FindEnd(FrameworkView row) =>
+        row is { IsConnected: false, UnregisteredAt: not null }
+            ? $"{NameOf(row.Id)} is over: removed"
+            : null;
 
     protected override FrameworkView FindNewest(FrameworkView row) =>
         View?.FindFramework(row.Id) ?? row;

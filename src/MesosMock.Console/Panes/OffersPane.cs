@@ -69,18 +69,9 @@ internal sealed class OffersPane : TablePane<OfferRow>
         }
     }
 
-    public override Selection? FindSelection()
-    {
-        if (View is not { } view)
-        {
-            return null;
-        }
-
-        var rows = Model.Targets();
-        OfferView[] listed = [.. rows.Select(row => row.Offer)];
-        var outstanding = rows.Select(FindOutstanding).OfType<OfferView>().Distinct();
-        return Selection.Of(listed, view) with { Offers = [.. outstanding] };
-    }
+    public override Selection? FindSelection() => View is { } view
+        ? Selection.Of([.. LiveTargets().Select(row => row.Offer)], view)
+        : null;
 
     public override void ApplySelection(Selection selection)
     {
@@ -143,8 +134,28 @@ internal sealed class OffersPane : TablePane<OfferRow>
     protected override OfferRow FindNewest(OfferRow row) =>
         FindOutstanding(row) is { } offer ? new OfferRow(offer) : row;
 
-    protected override IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<OfferRow> rows) =>
-        [.. rows.Select(row => KeyOf(FindNewest(row))).Distinct()];
+    protected override string? FindEnd(OfferRow row)
+    {
+        if (FindOutstanding(row)?.Id == row.Offer.Id)
+        {
+            return null;
+        }
+
+        // An offer may leave the list without an outcome, as in a master failover.
+        var name = ShortId.Of(row.Offer.Id.Value);
+        return row.End is null ? $"{name} is over" : $"{name} is over: {row.State}";
+    }
+
+    protected override void RefuseEnded(string end, ConsoleContext context)
+    {
+        if (View is { } view && view.Agents.All(agent => agent.Offers.Count == 0))
+        {
+            RowKeys.SuggestNextOffer(end, context);
+            return;
+        }
+
+        base.RefuseEnded(end, context);
+    }
 
     protected override string IdOf(OfferRow row) => row.Offer.Id.Value;
 
@@ -173,8 +184,8 @@ internal sealed class OffersPane : TablePane<OfferRow>
     private static TextLine Labelled(string label, string text) =>
         new TextLine().Add(Tone.Dim, $"{label} ").Add(Tone.Text, text);
 
-    /// <summary>The offer that an action on a row targets: the row's own offer, or else the next
-    /// offer for the same agent and framework; null for none.</summary>
+    /// <summary>The row's own offer if it is outstanding, or else the next offer for the same agent
+    /// and framework; null for none.</summary>
     private OfferView? FindOutstanding(OfferRow row)
     {
         var offers = View?.FindAgent(row.Offer.AgentId)?.Offers ?? default;

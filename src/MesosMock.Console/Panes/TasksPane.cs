@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
 
@@ -125,7 +126,7 @@ internal sealed class TasksPane : TablePane<TaskView>
     }
 
     public override Selection? FindSelection() =>
-        View is { } view ? Selection.Of(Model.Targets(), view) : null;
+        View is { } view ? Selection.Of(LiveTargets(), view) : null;
 
     public override void ApplySelection(Selection selection)
     {
@@ -163,6 +164,25 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     protected override TaskView FindNewest(TaskView row) =>
         View is { } view ? TaskRows.FindNewest(row, view) : row;
+
+    protected override string? FindEnd(TaskView row) => row.State.IsTerminal()
+        ? $"{row.Label.Text} is over: {EnumNames<TaskState>.ShortName(row.State)}"
+        : null;
+
+    /// <summary>An ended task can get an illegal update, or a fault for its next launch. But if a
+    /// new task has its ID, the action would hit that one.</summary>
+    protected override IReadOnlyList<TaskView> MenuTargets()
+    {
+        var rows = Model.Targets();
+        if (View is not { } view || !rows.Any(row => row.State.IsTerminal()))
+        {
+            return rows;
+        }
+
+        var live = TaskRows.AllOf(view).Where(task => !task.State.IsTerminal());
+        var liveKeys = live.Select(KeyOf).ToHashSet();
+        return [.. rows.Where(row => !row.State.IsTerminal() || !liveKeys.Contains(KeyOf(row)))];
+    }
 
     protected override Tone ProblemToneOf(TaskView row)
     {

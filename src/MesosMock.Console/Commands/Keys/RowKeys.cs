@@ -16,6 +16,8 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
     /// <summary>Whether the key bar keeps its keys wherever the cursor is.</summary>
     public bool IsOnBoard { get; init; }
 
+    private bool HasAgents => findKind() is not (null or TargetKind.Framework);
+
     private bool IsInOffers => !IsOnBoard && findKind() == TargetKind.Offer;
 
     public static KeyBinding CreateDescribe(Action<ConsoleContext> run) =>
@@ -26,7 +28,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         OnAgents("force", "f", ForceHelp, OpenStates) with
         {
             TakesOnlyFreeKeys = true,
-            FindRank = () => IsInOffers ? KeyRank.Last : KeyRank.Usual,
+            Applies = () => HasAgents && !IsInOffers,
         },
         OnRows("cut-off", "c",
             "partitions the agent for a minute, or disconnects the framework", Partition) with
@@ -66,10 +68,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
         var other = rows.View.Agents.FirstOrDefault(agent => agent.Offers.Count > 0);
         if (other is null)
         {
-            context.Suggest(new Suggestion(
-                "no offer is outstanding",
-                "rescind the next one",
-                "fault add offer.timeout --max 1 timeout=0s"));
+            SuggestNextOffer("no offer is outstanding", context);
             return;
         }
 
@@ -82,12 +81,12 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
             $"offers rescind offer(agent={id})"));
     }
 
+    public static void SuggestNextOffer(string reason, ConsoleContext context) => context.Suggest(
+        new(reason, "rescind the next one", "fault add offer.timeout --max 1 timeout=0s"));
+
     private KeyBinding OnAgents(
         string name, string key, string help, Action<Selection, ConsoleContext> run) =>
-        OnRows(name, key, help, run) with
-        {
-            Applies = () => findKind() is not (null or TargetKind.Framework),
-        };
+        OnRows(name, key, help, run) with { Applies = () => HasAgents };
 
     private KeyBinding OnRows(
         string name, string key, string help, Action<Selection, ConsoleContext> run)

@@ -29,7 +29,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             : null;
 
     public override string? MarkedSelector => Targets is not null && Model.Marks > 0
-        ? ChaosRequest.SelectorOf(Noun, TargetKeys())
+        ? ChaosRequest.SelectorOf(Noun, SelectorKeysOf(Model.Targets()))
         : null;
 
     /// <summary>Whether the table shows fixed statistics, whose rows cannot be marked, filtered or
@@ -201,6 +201,21 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>The tone of a row with a problem; <see cref="Tone.Text"/> for others.</summary>
     protected virtual Tone ProblemToneOf(TRow row) => Tone.Text;
 
+    /// <summary>Says that a row is over, such as <c>O3 is over: accepted</c>; null if it is not.
+    /// </summary>
+    protected virtual string? FindEnd(TRow row) => null;
+
+    /// <summary>The marked rows, or else the selected one, without those that are over.</summary>
+    protected IReadOnlyList<TRow> LiveTargets() =>
+        [.. Model.Targets().Where(row => FindEnd(row) is null)];
+
+    /// <summary>The rows for the actions of a menu.</summary>
+    protected virtual IReadOnlyList<TRow> MenuTargets() => LiveTargets();
+
+    /// <summary>Tells the user that the selected row is over, and what to do.</summary>
+    protected virtual void RefuseEnded(string end, ConsoleContext context) =>
+        Refuse($"{end}; select another with {context.Hints.Moves}", context);
+
     /// <summary>The keys specific to this pane. They come before the keys that all lists
     /// share.</summary>
     protected virtual IEnumerable<KeyBinding> CreateOwnBindings() => [];
@@ -276,9 +291,10 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected Action<ConsoleContext> OnTargets(
         Action<IReadOnlyList<TargetKey>, ConsoleContext> run) => context =>
     {
-        if (!RefusesAction(context))
+        var rows = MenuTargets();
+        if (!RefusesAction(context) && !RefusesEnded(rows, context))
         {
-            run(TargetKeys(), context);
+            run(SelectorKeysOf(rows), context);
         }
     };
 
@@ -288,8 +304,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         if (Model.HasLostMarks)
         {
             Model.HasLostMarks = false;
-            context.Notify("the marked rows are no longer listed; nothing was done", Tone.Lost);
-            context.IgnoreTyping();
+            Refuse("the marked rows are no longer listed; nothing was done", context);
             return true;
         }
 
@@ -302,13 +317,41 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         return false;
     }
 
+    /// <summary>Whether all chosen rows are over; if so, notifies the user.</summary>
+    private bool RefusesEnded(IReadOnlyList<TRow> remaining, ConsoleContext context)
+    {
+        if (remaining.Count > 0)
+        {
+            return false;
+        }
+
+        if (Model.Marks > 0)
+        {
+            Refuse($"{DescribeEnd()}; press {FindKey("unmark")} to remove the marks", context);
+        }
+        else
+        {
+            RefuseEnded(DescribeEnd(), context);
+        }
+
+        return true;
+    }
+
+    private string DescribeEnd() =>
+        Model.Targets() is [var row] && FindEnd(row) is { } end ? end : "the marked rows are over";
+
+    /// <summary>The next letter was meant for a menu or a question that did not open.</summary>
+    private static void Refuse(string reason, ConsoleContext context)
+    {
+        context.Notify(reason, Tone.Lost);
+        context.IgnoreTyping();
+    }
+
     protected virtual TargetKey KeyOf(TRow row) => new(IdOf(row));
 
     /// <summary>The unique names by which an action's selector identifies these rows.</summary>
     protected virtual IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<TRow> rows) =>
         [.. rows.Select(row => new TargetKey(IdOf(row)))];
-
-    protected IReadOnlyList<TargetKey> TargetKeys() => SelectorKeysOf(Model.Targets());
 
     /// <summary>Replaces the list's rows, even while the pane is paused.</summary>
     protected void Show(IReadOnlyList<TRow> rows)
@@ -346,15 +389,30 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
         else if (!RefusesAction(context))
         {
-            var ofList = ListMenu.EntryOf(this, context);
-            context.Open(ChaosMenus.ForTargets(kind, TargetKeys(), context, ofList));
+            context.Open(CreateMenu(kind, context));
         }
     }
 
+    private Menu CreateMenu(TargetKind kind, ConsoleContext context)
+    {
+        var ofList = ListMenu.EntryOf(this, context);
+        if (MenuTargets() is { Count: > 0 } rows)
+        {
+            return ChaosMenus.ForTargets(kind, SelectorKeysOf(rows), context, ofList);
+        }
+
+        // The entries that need no row stay within reach.
+        MenuEntry[] entries = [ChaosMenus.FailoverEntryOf(context), ofList];
+        context.Check(entries);
+        return new Menu(DescribeEnd(), $"Select another {Noun} for its actions.", entries);
+    }
+
+    private Selection? ChooseRows(ConsoleContext context) =>
+        RefusesAction(context) || RefusesEnded(LiveTargets(), context) ? null : FindSelection();
+
     private KeyBinding[] CreateTargetBindings()
     {
-        var rowKeys = new RowKeys(
-            () => Targets, context => RefusesAction(context) ? null : FindSelection());
+        var rowKeys = new RowKeys(() => Targets, ChooseRows);
         return
         [
             .. rowKeys.Create().Select(binding => binding with { TakesOnlyFreeKeys = true }),
