@@ -20,6 +20,10 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
     /// <summary>The group that the user has chosen; null for single rows.</summary>
     public ChosenGroup? Group { get; init; }
 
+    /// <summary>Removes the marks by which the user has chosen the rows; null without marks.
+    /// </summary>
+    public Action? Unmark { get; init; }
+
     public static Selection Of(IReadOnlyList<FrameworkView> frameworks, ClusterView view) =>
         new(TargetKind.Framework, view)
         {
@@ -52,13 +56,17 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
 
     /// <summary>The selected targets of one kind, from which an action's selector is
     /// built.</summary>
-    public IReadOnlyList<TargetKey> KeysOf(TargetKind kind) => kind switch
+    public IReadOnlyList<TargetKey> KeysOf(TargetKind kind)
     {
-        TargetKind.Task => TaskRows.NamesOf(Tasks, TaskRows.AllOf(View)),
-        TargetKind.Agent => KeysOf(Agents.Select(agent => agent.Id.Value)),
-        TargetKind.Offer => KeysOf(Offers.Select(offer => offer.Id.Value)),
-        _ => KeysOf(Frameworks.Select(id => id.Value)),
-    };
+        var keys = kind switch
+        {
+            TargetKind.Task => TaskRows.NamesOf(Tasks, TaskRows.AllOf(View)),
+            TargetKind.Agent => KeysOf(Agents.Select(agent => agent.Id.Value)),
+            TargetKind.Offer => KeysOf(Offers.Select(offer => offer.Id.Value)),
+            _ => KeysOf(Frameworks.Select(id => id.Value)),
+        };
+        return MarkedTargets.Of(keys, Unmark);
+    }
 
     public ChaosRequest RequestOf(string action, TargetKind kind, string arguments = "") =>
         ChaosMenus.RequestOf(action, ChaosMenus.NounOf(kind), KeysOf(kind), arguments);
@@ -88,4 +96,17 @@ internal sealed class TargetGroup(IList<TargetKey> keys, ChosenGroup group)
     : ReadOnlyCollection<TargetKey>(keys)
 {
     public ChosenGroup Group => group;
+}
+
+/// <summary>The targets of marked rows. The marks end when an action on them is sent, since they
+/// would take the next key, too.</summary>
+internal sealed class MarkedTargets(IList<TargetKey> keys, Action unmark)
+    : ReadOnlyCollection<TargetKey>(keys)
+{
+    /// <param name="keys">The targets.</param>
+    /// <param name="unmark">Removes their marks; null if they have none.</param>
+    public static IReadOnlyList<TargetKey> Of(IReadOnlyList<TargetKey> keys, Action? unmark) =>
+        unmark is null ? keys : new MarkedTargets([.. keys], unmark);
+
+    public void Unmark() => unmark();
 }

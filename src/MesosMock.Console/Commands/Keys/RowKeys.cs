@@ -174,6 +174,10 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
             // The rescind action selects the offer by its agent, since the offer on the screen may
             // just have been replaced.
             context.Act($"offers rescind offer(agent={ShortId.Of(agent.Id.Value)})");
+            if (!context.IsReadOnly)
+            {
+                rows.Unmark?.Invoke();
+            }
         }
         else
         {

@@ -69,6 +69,8 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private bool IsFollowing => Follows && Model.IsAtEnd;
 
+    private Action? Unmark => Model.Marks > 0 ? Model.ClearMarks : null;
+
     private string Noun => Targets is { } kind ? ChaosMenus.NounOf(kind) : "";
 
     public override void Update(ClusterView view)
@@ -294,7 +296,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         var rows = MenuTargets();
         if (!RefusesAction(context) && !RefusesEnded(rows, context))
         {
-            run(SelectorKeysOf(rows), context);
+            run(TargetKeysOf(rows), context);
         }
     };
 
@@ -353,6 +355,9 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     protected virtual IReadOnlyList<TargetKey> SelectorKeysOf(IReadOnlyList<TRow> rows) =>
         [.. rows.Select(row => new TargetKey(IdOf(row)))];
 
+    private IReadOnlyList<TargetKey> TargetKeysOf(IReadOnlyList<TRow> rows) =>
+        MarkedTargets.Of(SelectorKeysOf(rows), Unmark);
+
     /// <summary>Replaces the list's rows, even while the pane is paused.</summary>
     protected void Show(IReadOnlyList<TRow> rows)
     {
@@ -398,7 +403,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         var ofList = ListMenu.EntryOf(this, context);
         if (MenuTargets() is { Count: > 0 } rows)
         {
-            return ChaosMenus.ForTargets(kind, SelectorKeysOf(rows), context, ofList);
+            return ChaosMenus.ForTargets(kind, TargetKeysOf(rows), context, ofList);
         }
 
         // The entries that need no row stay within reach.
@@ -407,8 +412,11 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         return new Menu(DescribeEnd(), $"Select another {Noun} for its actions.", entries);
     }
 
-    private Selection? ChooseRows(ConsoleContext context) =>
-        RefusesAction(context) || RefusesEnded(LiveTargets(), context) ? null : FindSelection();
+    private Selection? ChooseRows(ConsoleContext context)
+    {
+        var isRefused = RefusesAction(context) || RefusesEnded(LiveTargets(), context);
+        return !isRefused && FindSelection() is { } rows ? rows with { Unmark = Unmark } : null;
+    }
 
     private KeyBinding[] CreateTargetBindings()
     {
