@@ -464,6 +464,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
 
         LastRequest = request ?? LastRequest;
+        (request?.Targets as MarkedTargets)?.Unmark();
         Send(new Intent.Act(line));
     }
 
