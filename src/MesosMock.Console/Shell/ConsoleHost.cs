@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text;
 using Terminal.Gui.App;
 
 namespace MesosMock.Console.Shell;
@@ -10,10 +9,6 @@ internal sealed class ConsoleHost : IDisposable
 {
     /// <summary>Maximum number of waiting log lines; further ones are dropped.</summary>
     public const int LogLinesWaitingMax = 10_000;
-
-    // Terminals ignore longer clipboard texts: the smallest known limit is 74,994 bytes of text.
-    // This is that limit in Base64.
-    private const int CopyLengthMax = 99_992;
 
     private const int CopiedShownMax = 100;
 
@@ -542,16 +537,8 @@ internal sealed class ConsoleHost : IDisposable
 
     private void Copy(string text)
     {
-        // OSC 52 sets the clipboard. Terminals without support ignore it; tmux needs it wrapped.
-        var base64 = Convert.ToBase64String(Encoding.UTF8.GetBytes(text));
-        if (base64.Length <= CopyLengthMax)
+        if (ClipboardSequence.Find(text) is { } sequence)
         {
-            var sequence = $"\e]52;c;{base64}\a";
-            if (!string.IsNullOrEmpty(Environment.GetEnvironmentVariable("TMUX")))
-            {
-                sequence = $"\ePtmux;\e{sequence}\e\\";
-            }
-
             _gui?.Driver?.WriteRaw(sequence);
         }
 
