@@ -149,6 +149,9 @@ internal sealed class ConsoleHost : IDisposable
         }
     });
 
+    /// <summary>Writes the whole screen again.</summary>
+    public void Repaint() => Post(() => _app.Context.Send(new Intent.Repaint()));
+
     /// <summary>Regains control of the terminal after a signal had stopped the process.</summary>
     public void Resume()
     {

@@ -87,6 +87,12 @@ internal sealed class TmuxScreen : IAsyncDisposable
     public Task ResizeAsync(int width, int height) =>
         RunAsync("resize-window", "-x", $"{width}", "-y", $"{height}");
 
+    /// <summary>Shrinks the terminal and restores its size, faster than a program can look.
+    /// </summary>
+    public Task ShrinkBrieflyAsync(int width, int height) => RunAsync(
+        "resize-window", "-x", $"{width / 2}", "-y", $"{height / 2}", ";",
+        "resize-window", "-x", $"{width}", "-y", $"{height}");
+
     /// <summary>Writes all that the terminal is sent from now on into a file.</summary>
     public Task RecordAsync(string file) => RunAsync("pipe-pane", $"cat > {file}");
 

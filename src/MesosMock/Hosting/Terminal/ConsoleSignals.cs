@@ -16,6 +16,9 @@ internal sealed class ConsoleSignals : IDisposable
             Listen(PosixSignal.SIGTSTP, host.Suspend),
             Listen(PosixSignal.SIGCONT, host.Resume),
             Listen(PosixSignal.SIGQUIT, stop),
+
+            // The UI library polls the size, and misses a terminal that was small only briefly.
+            Listen(PosixSignal.SIGWINCH, host.Repaint),
         ];
     }
 
