@@ -21,6 +21,11 @@ internal static class TerminalModes
     /// blinking block (ctlseqs, DECSCUSR).</summary>
     public const string ResetCursorShape = "\e[0 q";
 
+    /// <summary>Text that is too long for its row ends there (ctlseqs, DECAWM).</summary>
+    public const string WrapOff = "\e[?7l";
+
+    public const string WrapOn = "\e[?7h";
+
     /// <summary>Comes before the UI library turns off its own modes. It erases the picture, since
     /// GNU screen and the Linux console have no alternate screen by default.</summary>
     public const string Closing = OwnOff + "\e[H\e[J";
@@ -31,7 +36,7 @@ internal static class TerminalModes
         OwnOff + ResetCursorShape + EndOfLink + BracketedPasteOff + PopKeyboardFlags + MainScreen
         + ShowCursor;
 
-    private const string OwnOff = MouseOff + ApplicationKeysOff + PlainText;
+    private const string OwnOff = MouseOff + ApplicationKeysOff + WrapOn + PlainText;
     private const string PlainText = "\e[0m";
     private const string EndOfLink = "\e]8;;\a";
     private const string BracketedPasteOff = "\e[?2004l";

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 using Terminal.Gui.Drawing;
 using Terminal.Gui.Drivers;
@@ -20,6 +21,9 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
     // What the terminal shows; a cell without a text is unknown.
     private (string? Text, Attribute? Look)[,] _shown = new (string?, Attribute?)[0, 0];
+
+    // The rows that the terminal shows with a combining mark.
+    private bool[] _hasMarks = [];
     private (int Column, int Row)? _pendingCursorMove;
     private bool _isFrameLost;
     private bool _isAscii;
@@ -52,6 +56,7 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         if (_shown.GetLength(0) != buffer.Rows || _shown.GetLength(1) != buffer.Cols)
         {
             _shown = new (string?, Attribute?)[buffer.Rows, buffer.Cols];
+            _hasMarks = new bool[buffer.Rows];
         }
 
         if (_isFrameLost)
@@ -62,6 +67,10 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         for (var row = 0; row < buffer.Rows; row++)
         {
             buffer.DirtyLines[row] = Prepare(cells, row) && KeepChangedCells(cells, row);
+            if (buffer.DirtyLines[row])
+            {
+                KeepWholeRowIfMarked(cells, row);
+            }
         }
 
         _frame.Clear();
@@ -69,6 +78,12 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
         Array.Clear(buffer.DirtyLines);
         if (_frame.Length > 0)
         {
+            // A row that is wider than was measured must not run into the next one.
+            if (_hasMarks.Contains(true))
+            {
+                _frame.Insert(0, TerminalModes.WrapOff).Append(TerminalModes.WrapOn);
+            }
+
             _frame.Append(EscSeqUtils.CSI_ResetAttributes);
             Send(driver, driver.GetCursor().IsVisible
                 ? $"{EscSeqUtils.CSI_HideCursor}{_frame}"
@@ -158,6 +173,34 @@ internal sealed class TerminalOutput(ColorDepth depth, ITerminalKeeper? terminal
 
         return hasChange;
     }
+
+    /// <summary>Wcwidth gives no column to a spacing mark, such as a vowel sign of Devanagari, but
+    /// glibc and tmux give it one. A single cell after it would land in the wrong column.</summary>
+    private void KeepWholeRowIfMarked(Cell[,] cells, int row)
+    {
+        var hadMarks = _hasMarks[row];
+        _hasMarks[row] = false;
+        for (var column = 0; column < cells.GetLength(1); column++)
+        {
+            _hasMarks[row] |= HasCombiningMark(cells[row, column].Grapheme);
+        }
+
+        if (hadMarks || _hasMarks[row])
+        {
+            for (var column = 0; column < cells.GetLength(1); column++)
+            {
+                cells[row, column].IsDirty = true;
+            }
+        }
+    }
+
+    private static bool HasCombiningMark(string grapheme) =>
+        !TextColumns.IsNarrow(grapheme) && grapheme.EnumerateRunes().Any(IsCombiningMark);
+
+    private static bool IsCombiningMark(Rune rune) => Rune.GetUnicodeCategory(rune)
+        is UnicodeCategory.NonSpacingMark
+        or UnicodeCategory.SpacingCombiningMark
+        or UnicodeCategory.EnclosingMark;
 
     private void Send(IDriver driver, string text)
     {
