@@ -26,7 +26,7 @@ public sealed class JobsTerminalTests
         await screen.WaitForMatchAsync(@"✓ jobs.*\n.*jobs: ");
         await screen.WaitForMatchAsync(@"job-([4-9]|\d\d)");
 
-        await screen.WaitForAsync("R ratio");
+        await screen.WaitForAsync("R fail %");
         await screen.PressAsync("R", "5", "0", "Enter");
         await screen.WaitForMatchAsync(@"✖ job-\S+ +FAILED");
         await screen.WaitForMatchAsync(@"◐ pending: so far [1-9]\d* of \d+ recovered");

@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Console;
 public sealed class FirstReadingTests
 {
     private const string Bar =
-        " f fail/drop task  K kill agent  c partition  R ratio  u undo  ? help  q quit";
+        " f fail/drop task  K kill agent  c partition  R fail %  u undo  ? help  q quit";
 
     [Theory]
     [InlineData("1")]
@@ -31,20 +31,25 @@ public sealed class FirstReadingTests
 
     [Fact]
     public void The_failover_joins_the_key_bar_where_it_fits() =>
-        Assert.Contains("u undo  m master failover", BarOf(new PlayedConsole(100, 30).Screen));
+        Assert.Contains("u undo  m f master failover", BarOf(new PlayedConsole(100, 30).Screen));
 
     [Fact]
-    public void A_key_has_one_label_and_one_order_in_all_panes()
+    public void A_wide_key_bar_has_the_longer_label() =>
+        Assert.Contains("R fail % of tasks  u", BarOf(new PlayedConsole(220, 30).Screen));
+
+    [Fact]
+    public void A_key_has_one_order_in_all_panes()
     {
         var app = new PlayedConsole(bug: Bug.HoldsOffers).Terminal.App;
-        var order = KeyBar.Choose(app, width: 500);
+        var order = KeyBar.Choose(app, width: 500).ConvertAll(key => key.Name);
         foreach (var pane in app.Deck.Panes)
         {
             app.Show(pane);
             foreach (var width in (int[])[40, 80, 100, 200])
             {
                 var keys = KeyBar.Choose(app, width);
-                Assert.Equal(order.Where(keys.Contains), keys);
+                var names = keys.ConvertAll(key => key.Name);
+                Assert.Equal(order.Where(names.Contains), names);
                 Assert.Equal(["?", "q"], keys[^2..].Select(key => key.Key));
             }
         }

@@ -10,30 +10,30 @@ internal sealed record BarKey(string Key, string Label, string Name)
     public int Width => TextColumns.Of($"  {Key} {Label}");
 }
 
-/// <summary>Chooses the keys of the screen's last line. A key has the same label and the same place
-/// in the order in every pane.</summary>
+/// <summary>Chooses the keys of the screen's last line. A key has the same place in the order in
+/// every pane, and the same label unless there is room for a longer one.</summary>
 internal static class KeyBar
 {
     // A key that does not fit gives way to a later one that does.
-    private static readonly (string Name, string Label)[] Keys =
+    private static readonly Entry[] Keys =
     [
-        ("fail", "fail task"),
-        ("drop", "drop task"),
-        ("force", "fail/drop task"),
-        ("kill", "kill agent"),
-        ("cut-off", "partition"),
-        ("ratio", "ratio"),
-        (GlobalKeys.Undo, "undo"),
-        ("master", "master failover"),
-        ("rescind", "rescind offer"),
-        ("chaos", "more actions"),
-        ("open", "open"),
-        ("filter", "filter"),
-        (RowKeys.Describe, "describe"),
-        (GlobalKeys.Stories, "verdicts"),
-        ("command", "command"),
-        (GlobalKeys.Help, "help"),
-        ("quit", "quit"),
+        new("fail", "fail task"),
+        new("drop", "drop task"),
+        new("force", "fail/drop task"),
+        new("kill", "kill agent"),
+        new("cut-off", "partition"),
+        new("ratio", "fail %") { LongLabel = "fail % of tasks" },
+        new(GlobalKeys.Undo, "undo"),
+        new("master", "master failover") { MenuLetter = 'f' },
+        new("rescind", "rescind offer"),
+        new("chaos", "more actions"),
+        new("open", "open"),
+        new("filter", "filter"),
+        new(RowKeys.Describe, "describe"),
+        new(GlobalKeys.Stories, "pass/fail"),
+        new("command", "command"),
+        new(GlobalKeys.Help, "help"),
+        new("quit", "quit"),
     ];
 
     public static List<BarKey> Choose(ConsoleApp app, int width)
@@ -46,13 +46,14 @@ internal static class KeyBar
             let rank = binding.FindRank()
             where rank != KeyRank.Hidden
             from pressed in app.Context.Keys.KeysOf(binding, all).Take(1)
-            select (Key: new BarKey(pressed, key.Label, key.Name), Rank: rank))
+            let typed = key.MenuLetter is { } letter ? $"{pressed} {letter}" : pressed
+            select (Key: new BarKey(typed, key.Label, key.Name), Rank: rank, key.LongLabel))
             .ToList();
 
         // The first key has only one column before it.
         var room = width + 1;
         HashSet<BarKey> chosen = [];
-        foreach (var (key, _) in keys.OrderBy(one => one.Rank))
+        foreach (var (key, _, _) in keys.OrderBy(one => one.Rank))
         {
             if (key.Width <= room)
             {
@@ -61,6 +62,28 @@ internal static class KeyBar
             }
         }
 
-        return [.. keys.Select(one => one.Key).Where(chosen.Contains)];
+        // A longer label gets only the room that no key has taken.
+        List<BarKey> bar = [];
+        foreach (var (key, _, longLabel) in keys.Where(one => chosen.Contains(one.Key)))
+        {
+            var longer = key with { Label = longLabel ?? key.Label };
+            var shown = longer.Width - key.Width <= room ? longer : key;
+            room -= shown.Width - key.Width;
+            bar.Add(shown);
+        }
+
+        return bar;
+    }
+
+    /// <param name="Name">The binding's name.</param>
+    /// <param name="Label">What it does.</param>
+    private sealed record Entry(string Name, string Label)
+    {
+        /// <summary>A plainer label for a line with room to spare; null for none.</summary>
+        public string? LongLabel { get; init; }
+
+        /// <summary>The letter that does what the label says, in the menu that the key opens; null
+        /// if the key is enough.</summary>
+        public char? MenuLetter { get; init; }
     }
 }
