@@ -18,7 +18,8 @@ internal static class StoryCopies
             Overlaps =
                 codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
             Suggestion = codec.PartOrNull(source?.Suggestion, CopySuggestion),
-            OpenProblem = codec.PartOrNull(source?.OpenProblem, CopyOpenProblem, "Unmended"),
+            OpenProblem =
+                codec.PartOrNull(source?.OpenProblem, CopyOpenProblem, "source?.Unmended"),
             Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),
             Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
             Related =
