@@ -243,7 +243,11 @@ internal sealed class BoardPane : Pane
         {
             TakesOnlyFreeKeys = true,
         },
-        new("open", "Enter", "zooms in on what is selected, or explains its state", Open),
+        new("open", "Enter", "zooms in on what is selected, or explains its state", Open)
+        {
+            // Nothing else says that the count of jobs leads to a page.
+            FindRank = () => Cursor.Kind == BoardKind.Jobs ? KeyRank.First : KeyRank.Usual,
+        },
         new("back", "Esc", "zooms out again", _ => CloseGroup())
         {
             Applies = () => _scope.IsInGroup,
