@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Emulation;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
@@ -252,7 +253,8 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         }
     }
 
-    /// <summary>Says what a ratio above 0 is a part of, and when a temporary value ends.</summary>
+    /// <summary>Says what a value applies to, and when a temporary one ends. A ratio of 0 says what
+    /// it would hit.</summary>
     private void WriteScope(RatioRow row, TextLine line)
     {
         if (_values.TemporaryOf(row) is { } held && View is { } view)
@@ -269,7 +271,20 @@ internal sealed class RatiosPane : TablePane<RatioRow>
             var every = row.Interval is { } interval ? $", every {_values.ValueOf(interval)}" : "";
             line.Add(Tone.Text, row.Whole + every);
         }
+        else
+        {
+            line.Add(Tone.Dim, SubjectOf(row));
+        }
     }
+
+    private string SubjectOf(RatioRow row) => EmulationSettings.Find(row.Key) switch
+    {
+        _ when _values.ProposeInterval(row) is { Length: > 0 } => "all tasks",
+        _ when row.Whole is not "" => row.Whole,
+        { IsOfAgents: true } => "agents",
+        { IsOfResources: true } => "resources",
+        _ => "tasks",
+    };
 
     private void WriteSeen(RatioRow row, TextLine line)
     {
