@@ -21,7 +21,7 @@ public sealed class JobsTerminalTests
         await screen.WaitForAsync("3/3 services");
 
         await screen.PressAsync("V");
-        await screen.WaitForAsync("tasks finish after");
+        await screen.WaitForAsync("each task finishes after");
         await screen.PressAsync("2", "s", "Enter");
         await screen.WaitForMatchAsync(@"✓ jobs.*\n.*jobs: ");
         await screen.WaitForMatchAsync(@"job-([4-9]|\d\d)");

@@ -20,7 +20,10 @@ public sealed class StatedKeyTests
         var form = Assert.IsType<Form>(console.App.Context.Dialog);
 
         Assert.Equal(keys, ExpectationKey.All.Select(key => key.Name).Order());
-        Assert.Equal(keys, form.Fields.Select(field => field.Help.Split('(')[^1][..^1]).Order());
+
+        // The first field is the run time, whose help names no key.
+        var named = form.Fields.Skip(1).Select(field => field.Help.Split("config key: ")[^1]);
+        Assert.Equal(keys, named.Append(RunTimes.Key).Order());
     }
 
     [Fact]

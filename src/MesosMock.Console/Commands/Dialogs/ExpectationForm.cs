@@ -22,9 +22,7 @@ internal static class ExpectationForm
 
         Row[] rows = [.. MainRowsOf(expectation, view), .. FurtherRowsOf(expectation.Stated)];
 
-        // A verdict names the key, so the help does, too.
-        List<FormField> fields =
-            [.. rows.Select(row => row.Field with { Help = $"{row.Field.Help} ({row.Key})" })];
+        List<FormField> fields = [.. rows.Select(row => row.Field with { Help = HelpOf(row) })];
         if (view.Options.HasFile)
         {
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
@@ -39,6 +37,10 @@ internal static class ExpectationForm
         });
     }
 
+    /// <summary>A verdict may name a key of <c>[framework]</c>, so the help does, too.</summary>
+    private static string HelpOf(Row row) =>
+        row.Key == RunTimes.Key ? row.Field.Help : $"{row.Field.Help}; config key: {row.Key}";
+
     private static Row[] MainRowsOf(Expectation expectation, ClusterView view)
     {
         var stated = expectation.Stated;
@@ -46,18 +48,26 @@ internal static class ExpectationForm
         var runTime = RunTimes.Find(rules) ?? view.Ratios.DelayTaskNextState;
         var hasOtherRules =
             rules.TakeWhile(rule => !RunTimes.CoversAll(rule)).Any(rule => rule.RunFor is not null);
-        var label = view.Options.RunsTasks ? "tasks are ended after" : "tasks finish after";
+        var label = (view.Options.RunsTasks, hasOtherRules) switch
+        {
+            (true, true) => "by default, tasks are ended after",
+            (true, false) => "tasks are ended after",
+            (false, true) => "by default, jobs finish after",
+            (false, false) => "each task finishes after",
+        };
         var statedLimit = stated.FindStatedTimeout();
         var limit = FrameworkDesign.FormatTimeout(statedLimit ?? expectation.Timeout);
         var runTimeHelp = view.Options.RunsTasks
             ? "real tasks finish by themselves; after this time, a ratio or a rule may end them"
-            : "such as 5s, or never to keep them running; a [[task_rule]] overrides this";
+            : "such as 5s, or never to keep them running";
+        if (hasOtherRules)
+        {
+            runTimeHelp += "; the configuration gives some tasks their own time";
+        }
+
         return
         [
-            new(RunTimes.Key, new(
-                hasOtherRules ? $"by default, {label}" : label,
-                runTimeHelp,
-                RunTimes.Format(runTime))),
+            new(RunTimes.Key, new(label, runTimeHelp, RunTimes.Format(runTime))),
             new(FrameworkDesign.KindKey, new(
                 "kind of framework",
                 "service, batch (jobs; it may end when they are done), queue (it stays) or idle",
@@ -68,12 +78,12 @@ internal static class ExpectationForm
                 Mark($"{expectation.Services}", stated.Replicas is not null, Guessed))),
             new(FrameworkDesign.RetriesJobsKey, new(
                 "retries failed jobs",
-                "yes if a lost job must run again, else no; if empty, a lost job is weak",
-                WordOf(stated.RetriesJobs))),
+                "yes if a lost job must run again, else no; if guessed, a lost job is only weak",
+                WordOf(stated.RetriesJobs, unstated: Yes + Guessed))),
             new(FrameworkDesign.RepeatsJobsKey, new(
                 "may rerun finished jobs",
                 "yes if a finished job may run again, else no; if empty, the mock guesses",
-                WordOf(stated.RepeatsJobs))),
+                WordOf(stated.RepeatsJobs, unstated: NotStated))),
             new(FrameworkDesign.TimeoutKey, new(
                 "must recover within",
                 "such as 10s (weak above a quarter of it), or never for a debugger",
@@ -84,19 +94,19 @@ internal static class ExpectationForm
     private static Row[] FurtherRowsOf(FrameworkDesign stated) =>
     [
         new(FrameworkDesign.HealthyKey, new(
-            "condition for being healthy",
+            "healthy when (expression)",
             "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
             stated.Healthy ?? NotStated)),
         new(FrameworkDesign.ReplacesHealthyTasksKey, new(
             "may replace healthy tasks",
             "yes if it kills or copies running tasks by design, as in an upgrade",
-            WordOf(stated.ReplacesHealthyTasks))),
+            WordOf(stated.ReplacesHealthyTasks, unstated: No + Guessed))),
         new(FrameworkDesign.UnreachableWaitKey, new(
             "replaces unreachable after",
             "how long it waits before it replaces an unreachable task, such as 5m",
             stated.UnreachableWait is { } wait ? DurationText.Format(wait) : NotStated)),
         new(FrameworkDesign.GangSizeKey, new(
-            "tasks it restarts together",
+            "tasks restarted per failure",
             "how many tasks it restarts when one fails, including that one",
             stated.GangSize is { } size ? $"{size}" : NotStated)),
         new(FrameworkDesign.CalmTimeKey, new(
@@ -118,11 +128,11 @@ internal static class ExpectationForm
     private static string Mark(string value, bool isStated, string mark) =>
         isStated ? value : value + mark;
 
-    private static string WordOf(bool? statement) => statement switch
+    private static string WordOf(bool? statement, string unstated) => statement switch
     {
         true => Yes,
         false => No,
-        null => NotStated,
+        null => unstated,
     };
 
     private static void Send(Row[] rows, IReadOnlyList<string> texts, ConsoleContext context)
