@@ -3,8 +3,9 @@ namespace MesosMock.Console.Data;
 /// <summary>A bug that the user can plant in the demo framework.</summary>
 /// <param name="Name">The value of <c>--bug</c>.</param>
 /// <param name="Text">What the framework then does.</param>
-/// <param name="Keys">The keys that bring the bug out.</param>
-internal sealed record BugChoice(string Name, string Text, string Keys);
+/// <param name="Trigger">The failure that brings the bug out.</param>
+/// <param name="Keys">The keys of that failure.</param>
+internal sealed record BugChoice(string Name, string Text, string Trigger, string Keys);
 
 /// <summary>The demo framework of the mock in this process.</summary>
 internal interface IDemoControl

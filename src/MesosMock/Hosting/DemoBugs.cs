@@ -5,11 +5,13 @@ internal static class DemoBugs
 {
     private static readonly OrderedDictionary<DemoBug, BugChoice> Choices = new()
     {
-        [DemoBug.Crashes] = new("crashes", "crashes at TASK_DROPPED", "f d"),
-        [DemoBug.NoRelaunch] = new("no-relaunch", "never replaces a task", "f d"),
-        [DemoBug.LaunchesTwice] = new("launches-twice", "launches a running task again", "m f"),
-        [DemoBug.HotLoop] = new("hot-loop", "calls REVIVE in a hot loop", "f f"),
-        [DemoBug.ForgetsId] = new("forgets-id", "forgets its framework id", "m f"),
+        [DemoBug.Crashes] = new("crashes", "crashes at TASK_DROPPED", "drop a task", "f d"),
+        [DemoBug.NoRelaunch] = new("no-relaunch", "never replaces a task", "drop a task", "f d"),
+        [DemoBug.LaunchesTwice] =
+            new("launches-twice", "launches a running task again", "master failover", "m f"),
+        [DemoBug.HotLoop] = new("hot-loop", "calls REVIVE in a hot loop", "fail a task", "f f"),
+        [DemoBug.ForgetsId] =
+            new("forgets-id", "forgets its framework id", "master failover", "m f"),
     };
 
     public static IReadOnlyList<BugChoice> All => Choices.Values;

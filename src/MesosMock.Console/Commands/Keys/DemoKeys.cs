@@ -18,7 +18,7 @@ internal static class DemoKeys
         var plant = demo.Bugs.Select((bug, place) =>
             new MenuEntry((char)(Remove + 1 + place), $"it {bug.Text}", () => Plant(bug))
             {
-                Note = $"triggered by {KeysOf(bug, context)}",
+                Note = $"trigger: {bug.Trigger} ({KeysOf(bug, context)})",
                 Help = $"Restarts the demo framework with --bug {bug.Name}.",
             });
         var remove = new MenuEntry(Remove, "remove the bug", () => Plant(bug: null))
@@ -86,7 +86,8 @@ internal static class DemoKeys
         if (demo.Bug is null)
         {
             return new TextLine().Add(Tone.Text, "The demo has no bug now. ")
-                .Add(context.Hints.Offer(SchedulerKeys.ReplayHint))
+                .Add(context.Hints.Offer(
+                    (SchedulerKeys.Replay, "to replay the failure on a fresh cluster")))
                 .Finish();
         }
 
@@ -97,7 +98,7 @@ internal static class DemoKeys
     }
 
     public static ToneText Welcome(ConsoleContext context) => context.Hints.Offer(
-        (SchedulerKeys.Process, "to plant a bug in the demo framework; the mock will find it"));
+        (SchedulerKeys.Process, "to plant a bug in the demo framework, and then trigger it"));
 
     /// <summary>The user's keys for a bug's default ones: a menu's key, and a letter.</summary>
     private static string KeysOf(BugChoice bug, ConsoleContext context)
