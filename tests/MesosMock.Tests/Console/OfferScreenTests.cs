@@ -34,7 +34,7 @@ public sealed class OfferScreenTests
 
         var board = world.Press();
 
-        Assert.Contains("declined 3 s ago, filtered for 4:57", board);
+        Assert.Contains("offer declined; filter ends in 4:57", board);
         Assert.Contains("its offers: 2 declined", board);
         Assert.Contains("Filters: web on S0 for 4:57", world.Press("d"));
     }

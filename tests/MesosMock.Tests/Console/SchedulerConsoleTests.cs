@@ -52,8 +52,8 @@ public sealed class SchedulerConsoleTests
         Assert.Matches(
             "told flawed: 1 task FAILED.*\n.*output │ KeyError.*\n.*fail: the process has exited",
             _console.Screen);
-        Assert.Contains("no framework", _console.Screen);
-        Assert.DoesNotContain("disconnected", _console.Screen);
+        Assert.Contains("│ framework disconnected", _console.Screen);
+        Assert.DoesNotMatch("(?<!│ framework )disconnected", _console.Screen);
     }
 
     [Fact]

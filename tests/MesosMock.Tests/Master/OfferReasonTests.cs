@@ -60,7 +60,7 @@ public sealed class OfferReasonTests
 
         var words = WordsOf(cluster, web);
 
-        Assert.Equal("declined 3 s ago, filtered for 4:57", words.Summary);
+        Assert.Equal("offer declined; filter ends in 4:57", words.Summary);
         Assert.EndsWith("since S0 has cpus:4 reserved for role db, not *", words.Text);
         Assert.StartsWith("REVIVE", words.Advice);
     }

@@ -10,7 +10,7 @@ internal static class BoardLegend
         RowOf("tasks", Mark(Tone.Running, "running"), Mark(Tone.Changing, "starting"),
             Mark(Tone.Away, "ended"), Mark(Tone.Failed, "failed"), Mark(Tone.Lost, "lost"),
             Mark(Tone.Unreachable, "unreachable")),
-        RowOf("", (Tone.Lost, "2", "duplicate"), (Tone.Accent, "$", "runs its real command"),
+        RowOf("", (Tone.Lost, "2", "runs twice"), (Tone.Accent, "$", "runs its real command"),
             (Tone.Dim, "+3", "more tasks"), (Tone.Title, "▸ ▲", "cursor")),
         RowOf("agents", (Tone.Running, "■■·· ▃▅▇", "CPUs in use"), (Tone.Dim, "·", "no task"),
             (Tone.Accent, "◇", "offer"), Mark(Tone.Lost, "a task failed or lost")),

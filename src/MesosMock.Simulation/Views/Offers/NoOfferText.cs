@@ -53,9 +53,12 @@ internal sealed class NoOfferText(
         NoOfferCause.Fault => OfFault(),
         NoOfferCause.OffersStopped => OfStoppedOffers(),
         NoOfferCause.Disconnected => new(
-            "no framework",
+            "unsubscribed",
             $"{OfferWords.NameOf(role.Framework)} is disconnected",
-            "SUBSCRIBE ends that"),
+            "SUBSCRIBE ends that")
+        {
+            Summary = "framework disconnected",
+        },
         NoOfferCause.Suppressed =>
             new("suppressed", $"{_name} has suppressed offers", "REVIVE ends that"),
         NoOfferCause.TooLittleFree => OfTooLittle(),
@@ -293,7 +296,7 @@ internal sealed class NoOfferText(
         var brief = filter.Origin == OfferOutcome.Declined ? verb : "filtered";
         return new(brief, text, advice)
         {
-            Summary = $"{verb} {times}",
+            Summary = $"offer {verb}; filter ends in {Until(filter.Due)}",
         };
     }
 
