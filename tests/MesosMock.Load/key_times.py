@@ -34,7 +34,7 @@ TOUR = [
     ("E", "E to export it as a test", "export as a test: drop task"),
     ("Enter", DIALOG, "Exported from the console"),
     ("Escape", DIALOG, NO_DIALOG),
-    ("q", "E to export it as a test", DIALOG),
+    ("q", "✓ replay, pass", DIALOG),
 ]
 
 

@@ -210,13 +210,18 @@ internal sealed class CheckSession(ConsoleContext context)
         }
 
         // Only a user who has just played a check is offered the next one.
-        if (Entries.Count == 0 || Current is null)
+        if (Entries.Count == 0 || Current is null or { Entry.IsReplay: true })
         {
             return null;
         }
 
-        return Next is { } next
-            ? KeyHints.Instruct(($"{Key} Enter", $"to play the next check, {next.Id}"))
+        if (Next is { } next)
+        {
+            return KeyHints.Instruct(($"{Key} Enter", $"to play the next check, {next.Id}"));
+        }
+
+        return context.Hints.Followed.Has(HintTopic.Checks)
+            ? ToneText.Of(Tone.Dim, "all checks that apply here are played")
             : KeyHints.Instruct((Key, "for the verdicts; all checks that apply here are played"));
     }
 
@@ -255,7 +260,8 @@ internal sealed class CheckSession(ConsoleContext context)
 
         if (Current is { Entry.IsReplay: true, State: CheckState.Pass })
         {
-            return context.Hints.Offer(ScenarioExport.Hint);
+            var isExported = context.Verdicts.IsNewestExported;
+            return isExported ? null : context.Hints.Offer(ScenarioExport.Hint);
         }
 
         if (Current is { Entry.IsReplay: true, State: CheckState.Unclear or CheckState.Cancelled }

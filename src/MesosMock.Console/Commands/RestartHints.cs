@@ -24,7 +24,9 @@ internal static class RestartHints
         // A fresh cluster has no story, so the key that needs the story comes first.
         if (context.Checks.Current is { Entry.IsReplay: true, State: CheckState.Pass })
         {
-            return context.Hints.Offer(ScenarioExport.Hint, ResetKeys.Hint);
+            return context.Verdicts.IsNewestExported
+                ? context.Hints.Offer(ResetKeys.Hint)
+                : context.Hints.Offer(ScenarioExport.Hint, ResetKeys.Hint);
         }
 
         if (HasFailureToReplay(view))

@@ -18,9 +18,10 @@ internal static class StartPanel
         if (view.Scheduler is { } scheduler)
         {
             yield return ToneText.Of(Tone.Text, $"{scheduler.Command} has not subscribed yet");
-            yield return new TextLine()
-                .Add(context.Hints.Offer((SchedulerKeys.Output, "for its output")))
-                .Add(Tone.Dim, $" {{url}} in a command stands for {url}")
+            var output = context.Hints.Offer(SchedulerKeys.OutputHint(context));
+            yield return new TextLine().Add(output)
+                .Add(Tone.Dim, output.Columns > 0 ? " " : "")
+                .Add($"{{url}} in a command stands for {url}")
                 .Finish();
             yield break;
         }
@@ -70,13 +71,17 @@ internal static class StartPanel
     {
         var symptom = scheduler.ExitCode is { } code
             ? ToneText.Of(
-                Tone.Failed, $"  {ThemeMarks.Failed} the process has exited with code {code}; ")
+                Tone.Failed, $"  {ThemeMarks.Failed} the process has exited with code {code}")
             : ToneText.Of(
-                Tone.Changing, $"  {ThemeMarks.Changing} the framework has not subscribed yet; ");
-        var output = SchedulerKeys.ChooseOutputKey(context);
+                Tone.Changing, $"  {ThemeMarks.Changing} the framework has not subscribed yet");
+        if (SchedulerKeys.OutputHint(context) is not [var (output, text)])
+        {
+            return symptom;
+        }
+
         return new TextLine().Add(symptom)
-            .Add(Tone.Dim, "press ").Add(Tone.Key, context.KeyOf(output, context.Everywhere))
-            .Add(Tone.Dim, " for its output")
+            .Add(Tone.Dim, "; press ").Add(Tone.Key, context.KeyOf(output, context.Everywhere))
+            .Add(Tone.Dim, $" {text}")
             .Finish();
     }
 

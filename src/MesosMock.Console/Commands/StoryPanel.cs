@@ -41,6 +41,11 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             return [];
         }
 
+        if (app.Pane.Number == SchedulerKeys.OutputPaneNumber)
+        {
+            Context.Hints.Followed.Add(HintTopic.Output);
+        }
+
         _fitter = new PanelLines(size.Width, wrap).WithNamesOf(view);
         var failures = WriteFailures(Math.Clamp(size.Height - NewsRowsMin, 1, FailureRowsMax));
         var room = size with { Height = size.Height - failures.Count };

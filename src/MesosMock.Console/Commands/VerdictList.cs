@@ -31,6 +31,9 @@ internal sealed class VerdictList
             && entry.Story is not null && !IsExported(entry)),
     ];
 
+    /// <summary>Whether an export has the newest entry.</summary>
+    public bool IsNewestExported => _current is [.., var newest] && IsExported(newest);
+
     public void Update(ClusterView view, IReadOnlyList<CheckRun> runs)
     {
         var entries = StoryEntry.ListAll(view, runs);

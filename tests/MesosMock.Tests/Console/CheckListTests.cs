@@ -56,7 +56,9 @@ public sealed class CheckListTests
             @"(?s)✓ 6\. do.*✖ 7\. expect steady: web is missing.*✓ 8\. do.*to replay the test",
             console.Wait(0).Screen);
         Assert.Equal(["scheduler replay"], console.Press(".").Lines);
+        Assert.Contains("W for all steps", console.Screen);
         Assert.Matches(@"(?s)✓ 1\. do.*✓ 12\. do", console.Press("W").Screen);
+        Assert.DoesNotContain("for all steps", console.Press("Esc").Screen);
     }
 
     [Fact]
@@ -111,6 +113,20 @@ public sealed class CheckListTests
         Assert.Matches(@"task-failed +✖ fail +A task fails\.", console.Press("X").Screen);
         console.Press("Enter");
         Assert.Equal(["task-failed", "stream-closed"], _runner.Played);
+    }
+
+    [Fact]
+    public void The_hint_at_the_export_goes_once_the_replay_is_exported()
+    {
+        var console = Open();
+        var context = console.Terminal.App.Context;
+        _runner.Play(new(CheckEntry.ReplayId, "fail task"), context.View!.Frameworks[0]);
+        Assert.Contains("Press E to export", Finish(console, CheckState.Pass).Screen);
+
+        context.Verdicts.MarkExported(
+            new ScenarioSource("a", context.View, console.Run.Journal, new HashSet<long>()));
+
+        Assert.DoesNotContain("Press ", console.Wait(0).Screen);
     }
 
     [Fact]

@@ -42,6 +42,29 @@ public sealed class SchedulerConsoleTests
         Assert.Contains(". to replay the failure", _console.Screen);
     }
 
+    [Theory]
+    [InlineData("o")]
+    [InlineData("0")]
+    public void The_hint_at_the_output_goes_once_it_is_followed(string key)
+    {
+        Crash();
+        Assert.Contains("o for its output", _console.Screen);
+
+        Assert.DoesNotContain("for its output", _console.Press(key).Screen);
+        Assert.Contains("Press . to replay the failure", _console.Press("1").Screen);
+    }
+
+    [Fact]
+    public void The_hint_at_the_output_returns_with_a_crash()
+    {
+        _console.Run.Act(Fail, 1);
+        _console.Wait(0).Press("o 1");
+
+        Show(Crashed);
+
+        Assert.Contains("o for its output", _console.Screen);
+    }
+
     [Fact]
     public void A_small_screen_tells_a_crash_as_the_update_the_last_words_and_the_verdict()
     {

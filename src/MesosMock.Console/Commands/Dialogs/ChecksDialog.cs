@@ -80,6 +80,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         }
         else
         {
+            context.Hints.Followed.Add(HintTopic.Checks);
             checks.Survey();
             var dialog = new ChecksDialog(checks);
             dialog.Synchronize();

@@ -37,6 +37,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     public static void Open(ConsoleContext context)
     {
         var test = context.Verdicts.Current is [{ Run.IsOfCommand: true } only] ? only : null;
+        context.Hints.Followed.Add(HintTopic.Stories);
         context.Open(test is null ? new StoriesPage(context) : new StoryPage(test, context));
     }
 

@@ -92,9 +92,9 @@ internal static class DemoKeys
         }
 
         var remove = $"{context.KeyOf(SchedulerKeys.Process, context.Everywhere)} {Remove}";
-        var (output, text) = SchedulerKeys.OutputHint(context);
-        return KeyHints.Instruct(
-            (context.KeyOf(output, context.Everywhere), text), (remove, "to remove the bug"));
+        var output = SchedulerKeys.OutputHint(context)
+            .Select(hint => (context.KeyOf(hint.Name, context.Everywhere), hint.Text));
+        return KeyHints.Instruct([.. output, (remove, "to remove the bug")]);
     }
 
     public static ToneText Welcome(ConsoleContext context) => context.Hints.Offer(

@@ -4,6 +4,8 @@ namespace MesosMock.Console.Commands;
 /// </summary>
 internal sealed class KeyHints(ConsoleContext context)
 {
+    public FollowedHints Followed { get; } = new(context);
+
     public string Lint => $"pane {FindPaneKey('9') ?? "Lint"}";
 
     /// <summary>The keys of all panes; only the first if some digit has lost its pane.</summary>

@@ -8,6 +8,7 @@ internal static class SchedulerKeys
     public const string Replay = "replay";
     public const string Output = "output";
     public const string Process = "scheduler";
+    public const char OutputPaneNumber = '0';
 
     public static readonly (string Name, string Text) ReplayHint =
         (Replay, "to replay the failure");
@@ -42,7 +43,7 @@ internal static class SchedulerKeys
         }
 
         return DemoKeys.SuggestAfterFailure(context) ?? context.Hints.Offer(
-            OutputHint(context), (Replay, "to replay the failure after your fix"));
+            [.. OutputHint(context), (Replay, "to replay the failure after your fix")]);
     }
 
     /// <summary>A hint for a framework that has a problem, and still has time.</summary>
@@ -54,7 +55,7 @@ internal static class SchedulerKeys
         List<(string, string)> keys = [.. first];
         if (context.View?.Scheduler is not null)
         {
-            keys.Add(OutputHint(context));
+            keys.AddRange(OutputHint(context));
         }
 
         if (CanReplay(context))
@@ -69,14 +70,17 @@ internal static class SchedulerKeys
     /// runs.</summary>
     public static ToneText HintForTest(CheckRun test, ConsoleContext context)
     {
-        var steps = (GlobalKeys.Stories, "for all steps");
+        (string, string)[] steps = context.Hints.Followed.Has(HintTopic.Stories)
+            ? []
+            : [(GlobalKeys.Stories, "for all steps")];
         if (test.IsOver)
         {
-            return context.Hints.Offer((Replay, "to replay the test"), OutputHint(context), steps);
+            return context.Hints.Offer(
+                [(Replay, "to replay the test"), .. OutputHint(context), .. steps]);
         }
 
         var pause = context.View is { Clock.IsPaused: true } ? "to go on" : "to pause";
-        return context.Hints.Offer(("pause", pause), (Replay, "to replay"), steps);
+        return context.Hints.Offer([("pause", pause), (Replay, "to replay"), .. steps]);
     }
 
     public static ToneText HintAtPrompt(ConsoleContext context)
@@ -93,13 +97,16 @@ internal static class SchedulerKeys
             (string.Join(' ', keys), "to type a command for the debugger, such as c to go on"));
     }
 
-    public static (string Name, string Text) OutputHint(ConsoleContext context) =>
-        (ChooseOutputKey(context), "for its output");
+    /// <returns>Empty once the user has looked at the output.</returns>
+    public static (string Name, string Text)[] OutputHint(ConsoleContext context) =>
+        context.Hints.Followed.Has(HintTopic.Output)
+            ? []
+            : [(ChooseOutputKey(context), "for its output")];
 
     /// <summary>The binding that shows the framework's output. On a real task, the usual key shows
     /// that task's output.</summary>
     public static string ChooseOutputKey(ConsoleContext context) =>
-        context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf('0') : Output;
+        context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf(OutputPaneNumber) : Output;
 
     /// <summary>No scenario repeats the edit or the drop of one message.</summary>
     private static bool CanReplay(ConsoleContext context)
@@ -120,6 +127,7 @@ internal static class SchedulerKeys
     private static void ShowOutput(ConsoleContext context)
     {
         context.Goto("output");
+        context.Hints.Followed.Add(HintTopic.Output);
         if (context.View?.Scheduler?.Prompt is { } prompt && FindDebugger(context) is { } type)
         {
             var field = new FormField(prompt, "such as p NAME, n (next line) or c (go on)", "");
