@@ -19,8 +19,6 @@ internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
     /// <summary>Orders the entries, the most recent last.</summary>
     public long Rank => Run?.LastEntry ?? Story?.Rank ?? 0;
 
-    public string Number => Story is null ? "" : $"#{Story.Sequence}";
-
     public CheckState State => Run?.State ?? StoryText.StateOf(Story!); // one of them is there
 
     public VerdictLine Verdict =>

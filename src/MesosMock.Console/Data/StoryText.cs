@@ -55,10 +55,10 @@ internal static class StoryText
     }
 
     /// <summary>The outcome with all that the line of the verdict leaves out.</summary>
-    public static ToneText DetailsOf(ActionStory story)
+    public static ToneText DetailsOf(ActionStory story, ClusterView view)
     {
-        var overlaps = story.Overlaps.Count > 0
-            ? $"; overlaps with #{string.Join(", #", story.Overlaps)}"
+        var overlaps = StoryOverlaps.Describe(story, view) is { } others
+            ? $"; overlaps with {others}"
             : "";
         return ToneText.Of(Tone.Dim, $"    {story.End}{overlaps}");
     }

@@ -90,6 +90,17 @@ public sealed class VerdictListTests
     }
 
     [Fact]
+    public void A_story_names_those_that_it_overlaps_with_by_their_titles()
+    {
+        var console = new PlayedConsole(120, 35);
+        console.Run.Act("agents kill agent(S1)", 0);
+        console.Run.Act(Fail, 30);
+
+        Assert.DoesNotContain("#", console.Wait(0).Press("W").Screen);
+        Assert.Contains("overlaps with \"kill agent S1\"", console.Press("Enter").Screen);
+    }
+
+    [Fact]
     public void The_time_to_recover_is_that_of_a_storys_own_tasks()
     {
         var run = new HandRun(new FrameworkTraits { ForgottenWork = "work-1" });
@@ -111,7 +122,7 @@ public sealed class VerdictListTests
 
         console.Run.Act(Lose, 1);
 
-        Assert.Matches(@"▸ #\d+ +fail task", console.Wait(0).Screen);
+        Assert.Matches("▸ fail task", console.Wait(0).Screen);
     }
 
     private static PlayedConsole FailAndPass(int passes)

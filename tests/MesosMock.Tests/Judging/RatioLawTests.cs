@@ -70,7 +70,7 @@ public sealed class RatioLawTests
         {
             Assert.Contains("✖ flawed", frame.Board);
             Assert.DoesNotContain("fails in", frame.Board);
-            Assert.Matches(@"✖ fail, unread +\d+ +- ", frame.Table);
+            Assert.Matches(@"✖ fail \(new\) +\d+ +- ", frame.Table);
         });
     }
 
@@ -194,7 +194,7 @@ public sealed class RatioLawTests
             var header = board.Split('\n')[0];
             foreach (var word in (string[])["pass", "weak", "fail", "unclear"])
             {
-                Assert.Equal(Regex.Count(table, $"#.*[✓!✖?] {word}"), CountOf(word));
+                Assert.Equal(Regex.Count(table, $@"  [✓!✖?] {word}( \(new\))?  "), CountOf(word));
             }
 
             return CountOf("pass");

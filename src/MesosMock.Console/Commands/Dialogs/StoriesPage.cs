@@ -21,15 +21,12 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     public override int Count => Math.Max(1, _entries.Length);
 
     public override ToneText Heading => new TextLine().In(Tone.Dim)
-        .Add("ID").PadTo(NumberWidth).Add("ACTION")
-        .PadTo(NumberWidth + _action.Width + 2).Add("VERDICT")
-        .PadTo(NumberWidth + _action.Width + 2 + VerdictWidth)
+        .Add("ACTION").PadTo(_action.Width + 2).Add("VERDICT")
+        .PadTo(_action.Width + 2 + VerdictWidth)
         .Add("TASKS HIT").Add("RECOVERED IN".PadLeft(RecoveryWidth)).Finish();
 
     /// <summary>The selected story's verdict in words.</summary>
     public override ToneText? Footing => SelectedEntry?.Verdict.Whole;
-
-    private int NumberWidth => _entries.Select(entry => entry.Number.Length).Append(2).Max() + 1;
 
     private StoryEntry? SelectedEntry => _entries.ElementAtOrDefault(Selected);
 
@@ -50,8 +47,8 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         }
 
         var title = _action.Cut(ToneText.Of(Tone.Text, entry.Title));
-        var verdictStart = NumberWidth + _action.Width + 2;
-        line.Add(Tone.Dim, entry.Number).PadTo(NumberWidth).Add(title).PadTo(verdictStart)
+        var verdictStart = _action.Width + 2;
+        line.Add(title).PadTo(verdictStart)
             .Add(CheckText.ToneOf(entry.State), DescribeVerdict(entry))
             .PadTo(verdictStart + VerdictWidth)
             .Add(Tone.Text, CountTasks(entry).PadLeft(TasksWidth))
@@ -70,7 +67,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
             Select(Math.Max(0, Array.FindIndex(_entries, one => ReferenceEquals(one, selected))));
         }
 
-        var others = NumberWidth + 2 + VerdictWidth + TasksWidth + RecoveryWidth;
+        var others = 2 + VerdictWidth + TasksWidth + RecoveryWidth;
         var actionWidth = Math.Clamp(width - others, ActionWidthMin, ActionWidthMax);
         _action = new PanelLines(actionWidth, wrap);
         if (context.View is { } view)
@@ -110,7 +107,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         var word = entry is { Run: null, Story: { } story }
             ? VerdictWords.Of(story.ShownVerdict)
             : CheckText.WordOf(entry.State);
-        var mark = context.Verdicts.IsUnopened(entry) ? ", unread" : "";
+        var mark = context.Verdicts.IsUnopened(entry) ? " (new)" : "";
         return $"{CheckText.SignOf(entry.State)} {word}{mark}";
     }
 

@@ -25,18 +25,18 @@ internal sealed class StoryPage(StoryEntry first, ConsoleContext context) : Page
         _linesMadeFor = (verdicts.All, width);
         _entry = verdicts.FindNewest(_entry)?.WithSteps(view) ?? _entry;
         verdicts.MarkOpened(_entry);
-        _lines = [.. ListLines(view.Now).SelectMany(line => line.Wrap(width, wrap))];
+        _lines = [.. ListLines(view).SelectMany(line => line.Wrap(width, wrap))];
     }
 
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
         new StoryKeys(context, () => _entry).Create();
 
-    private List<ToneText> ListLines(Instant now)
+    private List<ToneText> ListLines(ClusterView view)
     {
         List<ToneText> lines = [.. StepLines.All(_entry.Run?.Steps ?? [])];
         if (_entry.Told is { } told)
         {
-            lines.Add(StoryText.HeadOf(told, now));
+            lines.Add(StoryText.HeadOf(told, view.Now));
             lines.AddRange(told.Steps.Select(StoryText.LineOf));
         }
 
@@ -51,7 +51,7 @@ internal sealed class StoryPage(StoryEntry first, ConsoleContext context) : Page
         else if (_entry.Story is { } story)
         {
             lines.Add(_entry.Verdict.Whole);
-            lines.Add(StoryText.DetailsOf(story));
+            lines.Add(StoryText.DetailsOf(story, view));
         }
 
         return lines;
