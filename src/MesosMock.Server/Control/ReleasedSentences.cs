@@ -22,7 +22,12 @@ internal static class ReleasedSentences
         var limit = design.HasNoTimeLimit
             ? ExpectationText.NoTimeLimit
             : $"time limit {SpanText.Exact(design.Timeout ?? Steadiness.RecoveryTimeout)}";
-        return HealthText.Of(
-            health, view, health.IsHealthStated ? $"healthy as stated, {limit}" : limit);
+        var assumption = health.IsHealthStated ? $"healthy as stated, {limit}" : limit;
+        var count = HealthText.CountOf(health with { Unconfirmed = 0 });
+        var news = HealthText.NewsOf(health, view.Now) ?? assumption;
+        var outlook = health is { IsRoutine: false, Doubt: { Kind: DoubtKind.NotDetected } doubt }
+            ? $"; {JudgementText.ReasonOf(doubt)}"
+            : HealthText.OutlookOf(health);
+        return HealthText.Join(count, news) + outlook;
     }
 }

@@ -43,6 +43,10 @@ internal sealed class LeaderElection(Simulator simulator)
 
     public WaitingCalls WaitingCalls { get; } = new();
 
+    /// <summary>When the new leader marks the agents unreachable that have not reregistered; null
+    /// unless it waits for that time.</summary>
+    public Instant? GivesUpAt => _giveUp.IsWaiting ? _giveUp.Due : null;
+
     public bool IsAwaitingAgents
     {
         get

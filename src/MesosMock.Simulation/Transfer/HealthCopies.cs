@@ -23,6 +23,8 @@ internal static class HealthCopies
         IsProcessStopped = codec.Flag(source?.IsProcessStopped),
         MayTurnLimitsOff = codec.Flag(source?.MayTurnLimitsOff),
         IsRoutine = codec.Flag(source?.IsRoutine),
+        Unconfirmed = codec.Number(source?.Unconfirmed),
+        DetectedAt = codec.NumberOrNull(source?.DetectedAt),
     };
 
     private static TaskCopy CopyTask(ViewCodec codec, TaskCopy? source) => new(

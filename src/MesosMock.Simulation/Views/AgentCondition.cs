@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Simulation.Views;
 
 /// <summary>An agent's actual condition, the worst last. The master knows less: it sees both a
@@ -48,8 +50,18 @@ internal static class AgentConditions
         _ => null,
     };
 
-    public static string WordOf(AgentCondition condition) =>
-        condition == AgentCondition.Awaited ? "reregistering" : TextTypes.WordOf(condition);
+    /// <summary>Whether a task's state is only the last one that its killed agent has reported.
+    /// </summary>
+    public static bool IsUnconfirmed(TaskView task, AgentView? agent) =>
+        agent is { Condition: AgentCondition.Killed }
+        && task.State is TaskState.Staging or TaskState.Starting or TaskState.Running
+            or TaskState.Killing;
+
+    public static string WordOf(AgentCondition condition) => WordOf(TextTypes.WordOf(condition));
+
+    /// <summary>The word that people see for an agent's state in JSON or in a selector.</summary>
+    public static string WordOf(string state) =>
+        state == TextTypes.WordOf(AgentCondition.Awaited) ? "reregistering" : state;
 
     public static string ReleasedWordOf(AgentCondition condition) => condition switch
     {

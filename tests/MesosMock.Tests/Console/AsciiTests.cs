@@ -29,7 +29,10 @@ public sealed class AsciiTests
         console.App.Update(cluster.View);
 
         Assert.Matches(line, console.Screen());
-        Assert.DoesNotContain("?", console.Screen().Replace("? help", ""));
+
+        // A question mark is also the symbol of the killed agent's tasks.
+        var rest = console.Screen().Replace("? web-1.", "").Replace("killed ??", "");
+        Assert.DoesNotContain("?", rest.Replace("? help", ""));
     }
 
     [Fact]

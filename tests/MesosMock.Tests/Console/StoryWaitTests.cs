@@ -22,7 +22,7 @@ public sealed class StoryWaitTests
     [InlineData("agents partition agent({agent})", "S0 returns in 0:45, or now if you press F")]
     [InlineData(
         "agents partition agent({agent}) --detect 40s",
-        "pending: S0 becomes unreachable in 0:25; press F")]
+        "pending: S0 will be marked unreachable in 0:25; press F")]
     [InlineData("fault add update.duplicate --for 1m", "has not fired yet; press F to end it")]
     [InlineData("master failover --gap 30s", "a master leads in 0:15; press F to end it")]
     [InlineData("agents maintenance agent({agent}) --in 1m", "window begins in 0:45")]

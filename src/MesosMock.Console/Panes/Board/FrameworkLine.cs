@@ -91,8 +91,10 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         picture.Put(label, DescribeName(), isAlarm: State == HealthState.Failing);
 
         var beside = hasJobsRow ? null : Jobs;
-        var usual = Health is { } known ? Describe(known, beside is not null) : DescribeUnjudged();
         var room = row.Right - textStart;
+        var usual = Health is { } known
+            ? Describe(known, beside is not null, room)
+            : DescribeUnjudged();
         var withSilence = AddSilence(usual, limitsKey, room) ?? AddQuestion(usual, limitsKey, room);
         var text = withSilence ?? usual;
 
@@ -142,7 +144,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         return new TextLine().Add(tone, $"{sign} ").Add(nameTone, name);
     }
 
-    private ToneText Describe(FrameworkHealth health, bool hasJobsBeside)
+    private ToneText Describe(FrameworkHealth health, bool hasJobsBeside, int room)
     {
         var tone = HealthLook.ToneOf(health.State);
         var line = new TextLine();
@@ -150,7 +152,11 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
 
         // A queue recovers all the time, so its account says more.
         var isPlainQueue = hasJobsBeside && health is { HasServices: false, Problem: null };
-        if (!isPlainQueue && HealthText.NewsOf(health, view.Now) is { } news)
+        if (HealthText.DetectionOf(health, view.Now) is [var whole, var brief])
+        {
+            Add(tone, line.Columns + Gap.Length + whole.Length <= room ? whole : brief);
+        }
+        else if (!isPlainQueue && HealthText.NewsOf(health, view.Now) is { } news)
         {
             Add(tone, ShortNames.Of(news));
             line.Add(HealthText.OutlookOf(health));

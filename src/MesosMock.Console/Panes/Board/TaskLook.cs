@@ -32,6 +32,11 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
             return new(Tone.Dim, TaskStateText.SignOf(Tone.Running), State: null);
         }
 
+        if (AgentConditions.IsUnconfirmed(task, agent))
+        {
+            return new(Tone.Failed, ThemeMarks.Unreachable, "unconfirmed");
+        }
+
         var own = ToneOf(task);
         var isAgentDead = ActiveChangeText.ToneOf(agent.Condition) == Tone.Failed;
         return new(isAgentDead ? Tone.Failed : own, TaskStateText.SignOf(own), FindState(task));

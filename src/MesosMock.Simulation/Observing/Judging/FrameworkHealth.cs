@@ -12,6 +12,10 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     /// <summary>How many of its services run.</summary>
     public int Running { get; init; }
 
+    /// <summary>How many of these are on a killed agent that the master has not yet marked
+    /// unreachable.</summary>
+    public int Unconfirmed { get; init; }
+
     /// <summary>How many services the judge expects.</summary>
     public int Expected { get; init; }
 
@@ -20,6 +24,10 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
 
     /// <summary>Why it is not to blame for the problem; null if it is.</summary>
     public Doubt? Doubt { get; init; }
+
+    /// <summary>When the master will mark the agent of <see cref="Doubt"/> unreachable; null if
+    /// that is not known, or if the agent returns first.</summary>
+    public Instant? DetectedAt { get; init; }
 
     /// <summary>When the problem began; of several missing tasks, when the first one stopped.
     /// </summary>

@@ -171,6 +171,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var health = new FrameworkHealth(Framework.Id, Framework.Info.Name, HealthState.Steady)
         {
             Running = running + copies.Count(copy => copy.Framework != judge.Framework.Id),
+            Unconfirmed = Math.Min(running, judge.Unconfirmed),
             Expected = expected,
             Copies = copies,
             Jobs = simulator.Observers.Jobs.Describe(Framework.Id),
@@ -200,6 +201,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             State = isFailing ? HealthState.Failing : HealthState.Recovering,
             Problem = problem,
             Doubt = judge.Doubt,
+            DetectedAt = OutageDetection.Find(judge.Doubt, simulator),
             Since = _trouble?.ProblemSince ?? simulator.Now,
             TimeLeft = timeLeft,
             IsRoutine = stories.KeepsFailing && IsRoutine(timeLeft),

@@ -14,12 +14,34 @@ internal static class HealthText
     /// <summary>Such as <c>4/5 services, web-2 missing for 32 s, fails in 1:28</c>.</summary>
     /// <param name="health">The framework.</param>
     /// <param name="view">The cluster.</param>
-    /// <param name="assumption">Replaces <see cref="AssumptionOf"/>; null for that.</param>
-    public static string Of(FrameworkHealth health, ClusterView view, string? assumption = null)
+    public static string Of(FrameworkHealth health, ClusterView view)
     {
-        var news = NewsOf(health, view.Now) ?? assumption ?? AssumptionOf(health, view);
-        string[] parts = [CountOf(health), news];
-        return string.Join(", ", parts.Where(part => part.Length > 0)) + OutlookOf(health);
+        if (DetectionOf(health, view.Now) is [var detection, ..])
+        {
+            return Join(CountOf(health), detection);
+        }
+
+        var news = NewsOf(health, view.Now) ?? AssumptionOf(health, view);
+        return Join(CountOf(health), news) + OutlookOf(health);
+    }
+
+    /// <summary>The parts of a line that are not empty.</summary>
+    public static string Join(params string[] parts) =>
+        string.Join(", ", parts.Where(part => part.Length > 0));
+
+    /// <summary>When the master will notice the outage that is the framework's only problem. This
+    /// replaces the news and the outlook.</summary>
+    /// <returns>The wordings, the longest first; none unless that time is known.</returns>
+    public static string[] DetectionOf(FrameworkHealth health, Instant now)
+    {
+        if (health is not { Problem.Kind: ProblemKind.AgentAway, Doubt: { } doubt }
+            || health.DetectedAt - now is not { Ticks: > 0 } left)
+        {
+            return [];
+        }
+
+        var brief = $"{doubt.Subject} unreachable in {SpanText.Countdown(left)}";
+        return [JudgementText.SummaryOf(doubt, left), brief];
     }
 
     /// <summary>The silence, with the action for a reader who has no keys; null for none.</summary>
@@ -44,6 +66,10 @@ internal static class HealthText
     public static string CountOf(FrameworkHealth health) => health switch
     {
         { HasServices: false } or { State: HealthState.Gone } or { Problem.IsExit: true } => "",
+        { Unconfirmed: > 0 } when health.Unconfirmed == health.Expected =>
+            $"{Counts.Of(health.Unconfirmed, "service")} unconfirmed",
+        { Unconfirmed: > 0 } => $"{health.Running - health.Unconfirmed:N0}/{health.Expected:N0} "
+            + $"services, {health.Unconfirmed:N0} unconfirmed",
 
         // The user's condition need not ask for any number, so 2/2 would claim too much.
         { IsHealthStated: true } when health.Running == health.Expected =>
@@ -84,7 +110,7 @@ internal static class HealthText
 
         if (health.Doubt is { } doubt)
         {
-            return $"; {JudgementText.ReasonOf(doubt)}";
+            return $"; {JudgementText.SummaryOf(doubt)}";
         }
 
         if (health is not { TimeLeft: { } left, Problem: { EndsByItself: false } problem })

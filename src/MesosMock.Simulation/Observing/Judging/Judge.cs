@@ -126,6 +126,9 @@ internal sealed class Judge
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
 
+    /// <inheritdoc cref="TaskSurvey.Unconfirmed"/>
+    public int Unconfirmed => _tasks.Unconfirmed;
+
     /// <summary>How many services of the baseline neither run nor start.</summary>
     public int Lack => Math.Max(0, (Steady?.Replicas ?? 0) - Running - _tasks.Starting);
 

@@ -216,6 +216,25 @@ internal static class JudgementText
         return ReasonOf(doubt) + remedy;
     }
 
+    /// <summary>The reason for a line on the screen. Reports keep <see cref="ReasonOf"/>.</summary>
+    /// <param name="doubt">The doubt.</param>
+    /// <param name="untilDetection">The time until the master marks the doubt's agent unreachable;
+    /// null for a line without a countdown.</param>
+    public static string SummaryOf(Doubt doubt, TimeSpan? untilDetection = null)
+    {
+        if (doubt.Kind != DoubtKind.NotDetected)
+        {
+            return ReasonOf(doubt);
+        }
+
+        return untilDetection is { Ticks: > 0 } left
+            ? $"{Detection(doubt.Subject)} in {SpanText.Countdown(left)}"
+            : $"the master has no contact with {doubt.Subject}";
+    }
+
+    /// <summary>The words before the countdown to the master's detection of an outage.</summary>
+    public static string Detection(string agents) => $"{agents} will be marked unreachable";
+
     public static string ReasonOf(Doubt doubt)
     {
         var subject = doubt.Subject;

@@ -42,6 +42,9 @@ internal sealed class TaskSurvey
 
     public int Running { get; private set; }
 
+    /// <summary>How many of the running services are on a killed agent.</summary>
+    public int Unconfirmed { get; private set; }
+
     public int Starting { get; private set; }
 
     /// <summary>A long-running task that is starting or being killed; null for none.</summary>
@@ -165,6 +168,7 @@ internal sealed class TaskSurvey
         if (task.State == TaskState.Running)
         {
             Running++;
+            Unconfirmed += task.Agent.Outage?.Kind == AgentOutageKind.Killed ? 1 : 0;
             RunningFingerprint ^= task.GetHashCode();
         }
         else if (task.State != TaskState.Killing)

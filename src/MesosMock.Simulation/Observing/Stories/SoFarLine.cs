@@ -68,7 +68,7 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
         var awaitsOnlyCalm = facts is { Lasting: null, Planned: not { At: not null } };
         return others switch
         {
-            { Doubt: { IsOfRatio: false } doubt } => $"{count}; {JudgementText.ReasonOf(doubt)}",
+            { Doubt: { IsOfRatio: false } doubt } => $"{count}; {JudgementText.SummaryOf(doubt)}",
             { Problem: { } problem, Doubt: null } => $"{count}; {JudgementText.Still(problem)}",
             _ when awaitsOnlyCalm => $"{count}; other failures go on",
             _ => count,

@@ -314,9 +314,8 @@ internal sealed class StoryCause(Simulator simulator)
 
         return new("the master has yet to miss an agent", first)
         {
-            Coming = outages is [var only]
-                ? $"{SelectorMatcher.ShortIdOf(only.Agent)} becomes unreachable"
-                : "the agents become unreachable",
+            Coming = JudgementText.Detection(
+                outages is [var only] ? SelectorMatcher.ShortIdOf(only.Agent) : "the agents"),
             IsDetection = true,
             Change = ActiveChangeKind.Agent,
         };

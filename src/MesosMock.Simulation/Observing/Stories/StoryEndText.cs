@@ -23,7 +23,7 @@ internal sealed class StoryEndText(
                 when facts is { IsWatched: true, Planned: { } step } && step.Ends(doubt) =>
                 AddWait(Describe(doubt), step) with { Summary = step.Describe(simulator.Now) },
             (StoryState.Missed or StoryState.Excused, _, { } doubt) =>
-                AddWait(Describe(doubt), facts.IsWatched ? facts.Planned : null),
+                AddWait(Describe(doubt, facts), facts.IsWatched ? facts.Planned : null),
             (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
             (StoryState.CopesWithRatio, _, _) => DescribeRatio(judgement, facts),
             (StoryState.ExcusedAmidFailures, _, { } doubt) =>
@@ -179,7 +179,16 @@ internal sealed class StoryEndText(
     }
 
     private static LastLine Describe(Doubt doubt) =>
-        new($"unclear: {doubt.Text}") { Summary = JudgementText.ReasonOf(doubt) };
+        new($"unclear: {doubt.Text}") { Summary = JudgementText.SummaryOf(doubt) };
+
+    /// <summary>A story that is no longer followed keeps its line, so it gets no countdown.
+    /// </summary>
+    private LastLine Describe(Doubt doubt, StoryFacts facts)
+    {
+        var at = facts.IsFollowed ? OutageDetection.Find(doubt, simulator) : null;
+        var summary = JudgementText.SummaryOf(doubt, untilDetection: at - simulator.Now);
+        return Describe(doubt) with { Summary = summary };
+    }
 
     private LastLine DescribeRatio(Judgement pass, StoryFacts facts)
     {
@@ -207,7 +216,7 @@ internal sealed class StoryEndText(
             : "";
         return new($"{end.Failures.Text}; {missing}{doubt.Text}")
         {
-            Summary = $"{end.Failures.Summary}; {JudgementText.ReasonOf(doubt)}",
+            Summary = $"{end.Failures.Summary}; {JudgementText.SummaryOf(doubt)}",
         };
     }
 

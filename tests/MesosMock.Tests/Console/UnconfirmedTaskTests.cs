@@ -1,0 +1,62 @@
+namespace MesosMock.Tests.Console;
+
+/// <summary>The tasks of a killed agent until the master marks it unreachable.</summary>
+public sealed class UnconfirmedTaskTests
+{
+    private const string Kill = "agents kill agent(S1) --detect 43s";
+
+    [Theory]
+    [InlineData(6, @"\? web-1\.0 +unconfirmed")]
+    [InlineData(24, @"S1 .*\? web-1\.0 +\? web-1\.1")]
+    [InlineData(60, @"S1 +✖[^S]*\?\?")]
+    [InlineData(240, "[▸ ]✖")]
+    public void The_board_does_not_show_them_as_running(int agents, string look)
+    {
+        var screen = new BoardConsole(new(agents, racks: 2), 120, 35).Act(Kill).Screen;
+
+        Assert.Matches(look, screen);
+        Assert.DoesNotContain("● web-1.", screen);
+        Assert.Contains($"{(2 * agents) - 2}/{2 * agents} services, 2 unconfirmed", screen);
+    }
+
+    [Theory]
+    [InlineData(120, "2 unconfirmed  S1 will be marked unreachable in 0:41")]
+    [InlineData(70, "2 unconfirmed  S1 unreachable in 0:41")]
+    public void The_frameworks_line_says_when_the_master_will_notice(int width, string text) =>
+        Assert.Contains(text, new BoardConsole(new(agents: 2), width).Act(Kill).Screen);
+
+    [Fact]
+    public void After_a_failover_the_story_counts_down_the_time_to_reregister()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act("master failover", 1);
+
+        console.Run.Act("agents kill agent(S1)", 19);
+
+        var screen = console.Wait(0).Screen;
+        Assert.Contains("pending: S1 will be marked unreachable in 9:45", screen);
+        Assert.Contains("2/3 services, 1 unconfirmed", screen);
+    }
+
+    [Fact]
+    public void An_agent_that_returns_in_time_is_not_said_to_become_unreachable()
+    {
+        var console = new PlayedConsole(120, 35);
+
+        console.Run.Act("agents restart agent(S1) --down 20s", 5);
+
+        var screen = console.Wait(0).Screen;
+        Assert.Contains("the master has no contact with S1; S1 returns in 0:15", screen);
+        Assert.DoesNotMatch("unreachable|unconfirmed", screen);
+    }
+
+    [Fact]
+    public void The_line_for_scripts_keeps_its_released_words()
+    {
+        var view = new BoardConsole(new(agents: 2)).Act(Kill).Cluster.View;
+
+        Assert.Matches(
+            "^4/4 services, the agent of web-1.0 is not connected.*; the master still waits for S1",
+            MesosMock.Server.Control.ReleasedSentences.Of(view.Health[0], view));
+    }
+}
