@@ -29,7 +29,7 @@ public sealed class JobsTerminalTests
         await screen.WaitForAsync("R fail %");
         await screen.PressAsync("R", "5", "0", "Enter");
         await screen.WaitForMatchAsync(@"✖ job-\S+ +FAILED");
-        await screen.WaitForMatchAsync(@"◐ pending: so far [1-9]\d* of \d+ recovered");
+        await screen.WaitForMatchAsync(@"◐ pending: so far \d+ tasks? hit, [1-9]\d* recovered");
 
         // A fresh cluster keeps the run time. The console asks first if no failure is under way.
         await screen.PressAsync(".");

@@ -28,7 +28,7 @@ public sealed class BoardTests
             // After a partition the story shows the sign for an open verdict, since the agent is
             // not back yet.
             var verdict = keys == "c"
-                ? "◐ pending: recovered in 7.3 s; S0 returns in 0:45, or now if you press u"
+                ? "◐ pending: recovered so far; S0 returns in 0:45, or now if you press u"
                 : "✓ pass: recovered, 3 of 3 running";
             Assert.Contains(verdict, console.Screen);
             Assert.Matches(@"recovered after \d\.\d s, 3 of 3", console.Press("W Enter").Screen);

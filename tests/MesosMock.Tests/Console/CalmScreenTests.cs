@@ -82,7 +82,8 @@ public sealed class CalmScreenTests
 
         run.Act("agents kill all", 30);
 
-        Assert.Matches(@"^so far \d+ of \d+ recovered; no agent is alive", run.Stories[0].Summary);
+        Assert.Matches(
+            @"^so far \d+ tasks hit, \d+ recovered; no agent is alive", run.Stories[0].Summary);
     }
 
     [Fact]
@@ -108,7 +109,7 @@ public sealed class CalmScreenTests
         run.Act("heal", 60);
 
         var story = run.Stories[1];
-        Assert.Equal("so far 1 of 1 recovered; other failures go on", during.Summary);
+        Assert.Equal("so far 1 task hit, 1 recovered; other failures go on", during.Summary);
         var time = SpanText.Tenths(story.TimeToRecover!.Value);
         Assert.StartsWith($"recovered after {time}, 3 of 3", story.End);
     }

@@ -79,7 +79,7 @@ public sealed class LiveDemoTests
     {
         var console = new PlayedConsole(120, 35).Press("R 3 0 Enter").Wait(25);
         Assert.Contains("failing 30% of tasks every 10s", console.Screen);
-        Assert.Matches("so far [1-3] of 3 recovered", console.Screen);
+        Assert.Matches("so far 3 tasks hit, [1-3] recovered", console.Screen);
 
         console.Press("6 Right");
 

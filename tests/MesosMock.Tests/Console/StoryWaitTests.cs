@@ -13,7 +13,7 @@ public sealed class StoryWaitTests
     {
         var console = new PlayedConsole().Press("c").Wait(19);
         Assert.Matches(
-            @"recovered in \d\.\d s; S\d returns in 0:41, or now if you press u", console.Screen);
+            @"recovered so far; S\d returns in 0:41, or now if you press u", console.Screen);
 
         Assert.Contains("✓ pass", console.Press("u").Wait(12).Screen);
     }
@@ -35,6 +35,41 @@ public sealed class StoryWaitTests
 
         Assert.Contains(wait, console.Wait(0).Screen);
         Assert.DoesNotContain("press u", console.Screen);
+    }
+
+    [Theory]
+    [InlineData("ratio set agent_killed=1")]
+    [InlineData("ratio set agent_partitioned=1")]
+    public void A_ratio_that_has_hit_nothing_says_when_it_draws(string line)
+    {
+        var console = new PlayedConsole();
+
+        var story = console.Run.Act(line, 15);
+
+        Assert.Contains("no task was hit yet; next draw in 0:45", console.Wait(0).Screen);
+        Assert.Contains("no task was hit yet; next draw in 0:05", console.Wait(40).Screen);
+        Assert.Equal("no task was hit yet", story.End);
+    }
+
+    [Fact]
+    public void The_problem_of_another_story_does_not_hide_the_next_draw()
+    {
+        var run = new Stories.HandRun();
+        run.Act("agents kill agent(S1) --detect 5m", 1);
+
+        var story = run.Act("ratio set agent_killed=1", 15);
+
+        Assert.Equal("no task was hit yet; next draw in 0:45", story.Summary);
+    }
+
+    [Fact]
+    public void A_ratio_of_services_says_so_while_there_is_no_task()
+    {
+        var console = new BoardConsole(new(agents: 2, tasksEach: 0));
+
+        console.Act("ratio set task_failed=0.5 --every 30s", 4);
+
+        Assert.Contains("next draw in 0:26", console.Screen);
     }
 
     [Fact]

@@ -27,7 +27,8 @@ public sealed class RatioLawTests
 
         Assert.All(frames, frame =>
         {
-            Assert.Matches($"pending: so far {frame.Recovered} of {frame.Failures} ", frame.Board);
+            Assert.Matches(
+                $"pending: so far {frame.Failures} tasks? hit, {frame.Recovered} ", frame.Board);
             Assert.DoesNotMatch("✖ flawed|pass|unclear|is still on|goes on", frame.Board);
             Assert.Matches($@"◐ pending +{frame.Failures} +{frame.Longest} ", frame.Table);
             Assert.Equal("1 verdict: 1 pending", frame.Results);

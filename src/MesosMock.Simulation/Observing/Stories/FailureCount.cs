@@ -41,21 +41,24 @@ internal sealed class FailureCount(Simulator simulator)
     /// </summary>
     public Instant? BackAt => _gapsOfTasks == 0 ? _backAt : null;
 
-    /// <summary>Such as <c>5 of 6 recovered</c>.</summary>
-    public string Summary => $"{Count - _open:N0} of {Count:N0} recovered";
+    /// <summary>Such as <c>6 tasks hit, 5 recovered</c>.</summary>
+    public string Summary => Count == Tasks
+        ? $"{Counts.Of(Count, "task")} hit, {Count - _open:N0} recovered"
+        : $"{Counts.Of(Count, "failure")}, recovered from {Count - _open:N0}";
 
     /// <summary>Such as <c>5 of 6 recovered, in 0.6 s to 8.0 s</c>.</summary>
     public string Text
     {
         get
         {
+            var count = $"{Count - _open:N0} of {Count:N0} recovered";
             if (Longest is not { } longest)
             {
-                return Summary;
+                return count;
             }
 
             string[] range = [SpanText.Tenths(_shortest), SpanText.Tenths(longest)];
-            return $"{Summary}, in {string.Join(" to ", range.Distinct())}";
+            return $"{count}, in {string.Join(" to ", range.Distinct())}";
         }
     }
 

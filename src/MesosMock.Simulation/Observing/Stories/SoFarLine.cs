@@ -6,8 +6,8 @@ namespace MesosMock.Simulation.Stories;
 /// line counts instead, and names only a problem that lasts.
 /// </summary>
 /// <param name="Verdict">Open, or weak once a weakness was found.</param>
-/// <param name="Summary">Such as <c>so far 120 of 123 recovered</c>; null to keep the usual one.
-/// </param>
+/// <param name="Summary">Such as <c>so far 123 tasks hit, 120 recovered</c>; null to keep the
+/// usual one.</param>
 internal sealed record SoFarLine(Verdict Verdict, string? Summary)
 {
     /// <summary>Whether the framework is to blame for a problem that lasts.</summary>

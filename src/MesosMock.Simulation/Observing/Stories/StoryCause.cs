@@ -184,6 +184,12 @@ internal sealed class StoryCause(Simulator simulator)
         return mayHit ? $"{unhit}; {why}" : $"nothing can be hit: {why}";
     }
 
+    /// <summary>When one of the action's ratios draws next; null if none draws at an interval.
+    /// </summary>
+    public Instant? FindNextDraw() => Ratios.Where(IsInEffect)
+        .Select(ratio => FindDraws(ratio.Key))
+        .Min(timer => timer is { IsWaiting: true } ? timer.Due : (Instant?)null);
+
     /// <summary>The next scheduled stage of the injected failure; null if the failure is over or
     /// has no end.</summary>
     public PlannedStep? FindPlannedStep()
@@ -240,6 +246,13 @@ internal sealed class StoryCause(Simulator simulator)
             ? $"the maintenance window begins in {SpanText.Countdown(delay)}"
             : "the machine is not down yet";
     }
+
+    private Timer? FindDraws(EmulationSetting ratio) => ratio switch
+    {
+        { IsOfAgents: true } => simulator.AgentEmulation,
+        { IsOfResources: true } => simulator.ResourcePressure,
+        _ => simulator.SettingOverrides.ServiceDraws.FirstOrDefault(draws => draws.Ratio == ratio),
+    };
 
     private RatioMiss FindWhyRatiosMiss()
     {

@@ -388,7 +388,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         var delay = cause.FindDelay();
         var planned = cause.FindPlannedStep();
-        Pending pending = new(owed, delay, planned, planned?.Describe(simulator.Now), End.Weakness);
+        var text = new StoryEndText(End, head.Time, cause, simulator);
+        var draw = text.DescribeNextDraw();
+        var countdown = planned?.Describe(simulator.Now) + draw;
+        Pending pending = new(owed, delay, planned, countdown, End.Weakness);
         if (!IsFollowed && _view?.Pending == pending && !KeepsFailing)
         {
             return _view.Story;
@@ -403,13 +406,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         };
         var decision = StoryVerdict.Decide(facts, mistakes, isCallOwed: owed is not null);
 
-        var text = new StoryEndText(End, head.Time, cause, simulator);
         var ofRecovery =
             Stops.Cause is { } kept ? new(kept) : text.Describe(decision.Recovery, facts);
         var line = AddMistake(ofRecovery, decision.Recovery)
             ?? StoryEndText.AddOwed(ofRecovery, decision, owed);
         var soFar = SoFarLine.Find(decision, facts, End, text.DescribeWeakness(), ongoing);
         line = text.Show(line, Stops.Cause is null ? soFar : null, facts);
+        line = StoryEndText.AddNextDraw(line, draw, decision, facts);
         var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
         var isBad = soFar is null or { IsBlamed: true }
             && decision.Recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;

@@ -47,6 +47,12 @@ internal sealed class StoryEndText(
             : new(line.Text) { Summary = summary, Awaits = cause.FindOpenEnd() };
     }
 
+    /// <summary>Says when a ratio that has hit nothing yet draws again.</summary>
+    /// <returns>Null if it has hit something, or does not draw at an interval.</returns>
+    public string? DescribeNextDraw() => end.Failures.Count == 0 && cause.FindNextDraw() is { } at
+        ? $"next draw in {SpanText.Countdown(at - simulator.Now)}"
+        : null;
+
     /// <returns>Null if the framework has not been weak.</returns>
     public string? DescribeWeakness()
     {
@@ -76,6 +82,16 @@ internal sealed class StoryEndText(
         return isStreamSilent ? new(owed) : line with { Text = $"{line.Text}; {owed}" };
     }
 
+    /// <summary>Adds <see cref="DescribeNextDraw"/>, unless the line is about a problem.</summary>
+    public static LastLine AddNextDraw(
+        LastLine line, string? draw, StoryDecision decision, StoryFacts facts)
+    {
+        var isCalm = decision.Recovery.State == StoryState.Missed || facts.Problem is null;
+        return draw is not null && isCalm && !decision.HasMistake
+            ? line.Await(draw, line.Awaits)
+            : line;
+    }
+
     private LastLine AddRestOfFailure(LastLine line, StoryRecovery recovery, StoryFacts facts)
     {
         var isOpen = recovery.State is StoryState.RecoveredSoFar or StoryState.UnharmedSoFar;
@@ -85,7 +101,7 @@ internal sealed class StoryEndText(
                 ? $"{lasting.Subject} goes on"
                 : facts.Planned?.Text;
             var soFar = recovery.AwaitsFailure ? $"{line.Text}; {reason}" : line.Text;
-            return AddOpenWait(new(soFar) { Summary = SummarizeSoFar() }, facts);
+            return AddOpenWait(new(soFar) { Summary = SummarizeSoFar(facts) }, facts);
         }
 
         if (!recovery.Judgement.HasRecovered)
@@ -109,15 +125,21 @@ internal sealed class StoryEndText(
         };
     }
 
-    private string SummarizeSoFar()
+    private string SummarizeSoFar(StoryFacts facts)
     {
         if (end.Weakness is { } weakness)
         {
             return weakness.Text;
         }
 
-        var took = end.LastRecovery is null ? null : end.TimeToRecover;
-        return took is { } time ? $"recovered in {SpanText.Tenths(time)}" : "no harm so far";
+        if (end.LastRecovery is null || end.TimeToRecover is not { } time)
+        {
+            return "no harm so far";
+        }
+
+        // While a part of the failure is still to come, a time would sound like the verdict.
+        var goesOn = facts.Lasting is not null || facts.PlannedDelay <= RecoveryQuestion.HorizonMax;
+        return goesOn ? "recovered so far" : $"recovered in {SpanText.Tenths(time)}";
     }
 
     /// <summary>Says what the verdict on a steady framework waits for, and for how long.</summary>
