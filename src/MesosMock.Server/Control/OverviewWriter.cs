@@ -3,6 +3,7 @@ using System.Text.Json;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.State;
+using MesosMock.Simulation.Stories;
 using MesosMock.Simulation.Timelines;
 
 namespace MesosMock.Server.Control;
@@ -72,7 +73,7 @@ internal sealed class OverviewWriter(
             "stories",
             view.StoriesByLastAction.TakeLast(StoriesMax).Reverse(),
             view.StoriesByLastAction.Count,
-            story => StoryHandlers.Write(story, json));
+            Write);
         WriteTimeline(timeline);
         WriteEvents(services.Journal);
         json.WriteEndObject();
@@ -142,6 +143,7 @@ internal sealed class OverviewWriter(
         json.WriteNumber("running"u8, view.Frameworks.Sum(CountRunning));
         json.WriteNumber("unreachable"u8, view.Frameworks.Sum(CountUnreachable));
         json.WriteNumber("unknown"u8, view.UnknownTaskCount);
+        json.WriteNumber("unconfirmed"u8, CountUnconfirmed());
         json.WriteNumber("waits"u8, view.WaitCount);
         json.WriteNumber("held_messages"u8, view.HeldMessages.Count);
         json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));
@@ -157,6 +159,11 @@ internal sealed class OverviewWriter(
         json.WriteEndObject();
         json.WriteEndObject();
     }
+
+    /// <summary>The tasks on killed agents that the master still lists as running.</summary>
+    private int CountUnconfirmed() => view.AllAgents
+        .Where(agent => agent.Condition == AgentCondition.Killed)
+        .Sum(agent => agent.Tasks.Count(task => task.State == TaskState.Running));
 
     /// <summary>Lists agents in order. If there are too many, unreachable agents come
     /// first.</summary>
@@ -203,6 +210,7 @@ internal sealed class OverviewWriter(
     {
         var story = view.Stories.FirstOrDefault(known => known.Sequence == query.Story);
         json.WriteNumber("timeline_story"u8, story?.Sequence ?? 0);
+        json.WriteString("timeline_title"u8, story?.Title);
         if (timeline is not null)
         {
             var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
@@ -264,7 +272,7 @@ internal sealed class OverviewWriter(
     {
         json.WriteString("id"u8, agent.Id.Value);
         json.WriteString("hostname"u8, Clip(agent.Hostname));
-        json.WriteString("state"u8, agent switch
+        var state = agent switch
         {
             { IsConnected: false } => JournalJson.NameOf(agent.Status),
             { IsPartitioned: true } => "partitioned",
@@ -272,7 +280,9 @@ internal sealed class OverviewWriter(
             { IsDeactivated: true } => "deactivated",
             { IsWithheld: true } => "withheld",
             _ => "registered",
-        });
+        };
+        json.WriteString("state"u8, state);
+        json.WriteString("state_word"u8, AgentConditions.WordOf(state));
         json.WriteNumber("cpus"u8, agent.Total.Cpus);
         json.WriteNumber("used_cpus"u8, agent.Used.Cpus);
         var unreachable = view.FindUnreachableTasks(agent.Id);
@@ -292,6 +302,15 @@ internal sealed class OverviewWriter(
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
         json.WriteBoolean("twice"u8, Copies.Contains((task.FrameworkId, task.Id)));
+        json.WriteBoolean(
+            "unconfirmed"u8, AgentConditions.IsUnconfirmed(task, view.FindAgent(task.AgentId)));
+    }
+
+    private void Write(ActionStory story)
+    {
+        StoryHandlers.Write(story, json);
+        json.WriteString("verdict_word"u8, VerdictWords.Of(story.ShownVerdict));
+        json.WriteString("overlaps_text"u8, StoryOverlaps.Describe(story, view));
     }
 
     private void Write(OfferNote note)

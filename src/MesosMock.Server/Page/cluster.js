@@ -91,8 +91,8 @@ function tilesOf({ counts, frameworks, faults }) {
   return [
     tile("agents up", counts.agents_well, `of ${number(counts.agents)}`, toneIfAny(away, "bad")),
     tile("frameworks", counts.connected, frameworksNote, toneIfAny(absent, "bad")),
-    tile("tasks running", counts.running + counts.unknown, tasksNoteOf(counts),
-      toneIfAny(counts.unreachable + counts.unknown, "warn")),
+    tile("tasks running", counts.running + counts.unknown - counts.unconfirmed, tasksNoteOf(counts),
+      toneIfAny(counts.unreachable + counts.unknown + counts.unconfirmed, "warn")),
     tile("tasks ended", sum(ends), `${number(broken)} failed or lost`),
     tile("waiting", counts.waits, "for the framework", toneIfAny(counts.waits, "warn")),
     tile("faults", faults.total, `${number(counts.faults_fired)} fired`,
@@ -100,7 +100,8 @@ function tilesOf({ counts, frameworks, faults }) {
   ];
 }
 
-function tasksNoteOf({ unknown, unreachable, living }) {
+function tasksNoteOf({ unknown, unconfirmed, unreachable, living }) {
+  if (unconfirmed > 0) return `${number(unconfirmed)} unconfirmed`;
   if (unknown > 0) return `${number(unknown)} unknown to the master`;
   return unreachable > 0 ? `${number(unreachable)} unreachable` : `of ${number(living)}`;
 }
@@ -145,7 +146,7 @@ function agentCard() {
     const { items, total } = agent.tasks;
     setClass(node, `agent ${toneOf(agent.state)}`);
     pick(agent, shorten(agent.id));
-    setBadge(badge, toneOf(agent.state), shownWordOf(agent.state));
+    setBadge(badge, toneOf(agent.state), agent.state_word);
     setText(host, agent.hostname);
     host.title = `${agent.hostname}: ${agent.used_cpus} of ${agent.cpus} CPUs in use`;
     const percent = (100 * agent.used_cpus / agent.cpus) || 0; // 0 of 0 CPUs is NaN
@@ -156,12 +157,17 @@ function agentCard() {
   }];
 }
 
+/** The tone and the word of a task; `usual` is the word for its plain state. */
+function lookOf(task, usual) {
+  if (task.twice) return ["bad", "runs twice"];
+  return task.unconfirmed ? ["warn", "unconfirmed"] : [toneOf(task.state), usual];
+}
+
 function taskCell() {
   const node = element("span");
   return [node, task => {
     const count = latest.agents.items.reduce((sum, agent) => sum + agent.tasks.total, 0);
-    const tone = task.twice ? "bad" : toneOf(task.state);
-    const state = task.twice ? "runs twice" : task.state;
+    const [tone, state] = lookOf(task, task.state);
     const name = count <= NAMED_CELLS_MAX ? task.label : "";
     setClass(node, task.unknown ? "cell good unknown" : `cell ${tone}`);
     setText(node, task.twice && name ? `${name} twice` : name);
@@ -183,10 +189,8 @@ function taskRow() {
     button.title = `Select task ${task.id}`;
     if (task.unknown) {
       setBadge(badge, "over", "unknown to the master");
-    } else if (task.twice) {
-      setBadge(badge, "bad", "runs twice");
     } else {
-      setBadge(badge, toneOf(task.state), wordOf(task.state));
+      setBadge(badge, ...lookOf(task, wordOf(task.state)));
     }
 
     setText(agent, shorten(task.agent_id));
@@ -277,11 +281,6 @@ function showStories({ stories, run }) {
   showCount("stories", stories.items.length, stories.total, "", ", the newest first");
 }
 
-/** The console's word for a value of the API. */
-function shownWordOf(value) {
-  return { open: "pending", awaited: "reregistering" }[value] ?? value;
-}
-
 function storyRow() {
   const title = element("b");
   const badge = element("span");
@@ -293,9 +292,9 @@ function storyRow() {
   const note = element("p", "hint");
   const node = element("li", "", title, badge, open, earlier, steps, end, details, note);
   return [node, story => {
-    setText(title, `#${story.seq} ${story.title}`);
-    setBadge(badge, toneOf(story.shown_verdict), shownWordOf(story.shown_verdict));
-    open.setAttribute("aria-label", `Show story ${story.seq} in the timeline`);
+    setText(title, story.title);
+    setBadge(badge, toneOf(story.shown_verdict), story.verdict_word);
+    open.setAttribute("aria-label", `Show story "${story.title}" in the timeline`);
     open.onclick = () => showStoryInTimeline(story.seq);
 
     const all = story.steps.map((step, place) => ({ ...step, place }));
@@ -308,7 +307,7 @@ function storyRow() {
     setText(end, (isSettled ? story.end : story.summary) + left);
     showDetails("Details", all.filter(step => step.detail));
     setText(note, [
-      story.overlaps.length > 0 && `Overlaps with #${story.overlaps.join(", #")}.`,
+      story.overlaps_text && `Overlaps with ${story.overlaps_text}.`,
       story.no_effect && `But ${story.no_effect}. Try: ${story.suggested_action}`,
     ].filter(Boolean).join(" "));
     note.hidden = note.textContent === "";

@@ -15,9 +15,9 @@ function showStoryInTimeline(seq) {
   refresh();
 }
 
-function showTimeline({ timeline, timeline_story: story }) {
+function showTimeline({ timeline, timeline_story: story, timeline_title: title }) {
   byId("timeline-panel").hidden = !timeline || timeline.rows.length === 0;
-  setText(byId("timeline-time"), story ? `story #${story}` : "the last minutes");
+  setText(byId("timeline-time"), story ? `around "${title}"` : "the last minutes");
   byId("timeline-now").hidden = !story;
 
   // Elements stay while the picture is the same, so that a tooltip stays open.

@@ -159,6 +159,21 @@ test("by keyboard: focus and selection stay, and a final action asks first", asy
   await sees(page, "#agents li", /S0\s*gone/);
 });
 
+test("a task on a killed agent is unconfirmed until the master notices", async t => {
+  const mock = await startMock(t);
+  await launch(mock, "shop", ["web-1"]);
+  const page = await open(t, mock.url);
+  await sees(page, "#tiles li", /^1task running/);
+
+  // The framework does not checkpoint, so a broken socket would end its task at once.
+  await mock.act("agents partition task(web-1) --detect 5m");
+  await mock.act("agents kill task(web-1) --detect 5m");
+
+  await sees(page, "#tasks tr", "unconfirmed");
+  await sees(page, "#tiles li", /^0tasks running1 unconfirmed/);
+  await sees(page, "#stories > li", /^kill agent[^]*pending[^]*will be marked unreachable in/);
+});
+
 test("the timeline shows missing work, and a long story is folded", async t => {
   const mock = await startMock(t);
   const ids = Array.from({ length: 40 }, (_, number) => `web-${number}`);
@@ -172,7 +187,7 @@ test("the timeline shows missing work, and a long story is folded", async t => {
   await sees(page, "#stories p", /still missing[^]*fails in \d/);
   await sees(page, "#health li", /recovering[^]*shop[^]*39\/40 services, web-0 missing/);
   await page.getByRole("button", { name: /^Show story/ }).click();
-  await sees(page, "#timeline-time", /^story #\d+/);
+  await sees(page, "#timeline-time", /^around "/);
   await assertAccessible(page);
 
   await mock.act("ratio set task_failed=0.1 --every 5s");

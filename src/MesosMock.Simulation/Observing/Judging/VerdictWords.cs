@@ -6,6 +6,9 @@ internal static class VerdictWords
 {
     public const string Pending = "pending";
 
-    public static string Of(Verdict verdict) =>
-        verdict == Verdict.Open ? Pending : TextTypes.WordOf(verdict);
+    public static string Of(Verdict verdict) => Of(TextTypes.WordOf(verdict));
+
+    /// <param name="value">A verdict as programs get it.</param>
+    public static string Of(string value) =>
+        value == TextTypes.WordOf(Verdict.Open) ? Pending : value;
 }

@@ -36,7 +36,6 @@ internal static class LaneStates
     {
         Disconnected => "disconnected",
         Killed => AgentConditions.WordOf(AgentCondition.Killed),
-        "awaited" => AgentConditions.WordOf(AgentCondition.Awaited),
-        _ => state.Replace("TASK_", "", StringComparison.Ordinal),
+        _ => AgentConditions.WordOf(state).Replace("TASK_", "", StringComparison.Ordinal),
     };
 }

@@ -59,10 +59,9 @@ internal static class CtlStories
         var verdict = story.TryGetProperty("shown_verdict", out var shown)
             ? shown
             : story.GetProperty("verdict");
+        var line = $"{VerdictWords.Of($"{verdict}")}: {summary}";
 
         // The whole text of an unclear story is its reason again, or that with a remedy.
-        var word = verdict.ValueEquals("open") ? VerdictWords.Pending : verdict.GetString();
-        var line = $"{word}: {summary}";
         var details = story.TryGetProperty("unclear", out var doubt) && doubt.GetString() is { } why
             ? why
             : end;
