@@ -41,7 +41,6 @@ public sealed class MasterServer : IAsyncDisposable
         _log = log;
         _stopping = stopping;
         _console = new ClusterConsole(services.Loop);
-        Console = new ProgramConsole(_console);
         if (services.Options.ZooKeeper is not null)
         {
             _zooKeeper = new(services.Options, services.Streams.Time, services.Logger);
@@ -78,11 +77,7 @@ public sealed class MasterServer : IAsyncDisposable
     public Task<Exception> Fault => _services.Streams.Fault.Task;
 
     /// <summary>Gives a console access to the cluster.</summary>
-    public IClusterConsole Console { get; }
-
-    /// <summary>As <see cref="Console"/>, with refusals and forecasts in the screen's words.
-    /// </summary>
-    internal IClusterConsole ScreenConsole => _console;
+    public IClusterConsole Console => _console;
 
     /// <summary>The calls and events that went over the wire.</summary>
     public IClusterTraffic Traffic => _services.Traffic;

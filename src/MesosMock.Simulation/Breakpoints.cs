@@ -243,6 +243,9 @@ internal sealed class Breakpoint(
 
     public string Text => text;
 
+    /// <summary>What screens say of it, such as <c>UPDATE or KILL of task web-1</c>.</summary>
+    public string Title => field ??= BreakpointText.Describe(text, FindMessages());
+
     /// <summary>Whether the breakpoint's expression was true when it was last evaluated.</summary>
     public bool IsMet { get; private set; }
 
@@ -250,7 +253,7 @@ internal sealed class Breakpoint(
     /// retries.</summary>
     public HashSet<Protocol.Bytes> LostUpdates { get; } = [];
 
-    public BreakpointView View => new(number, text, _hits, LostUpdates.Count);
+    public BreakpointView View => new(number, text, _hits, LostUpdates.Count) { Title = Title };
 
     /// <summary>Evaluates a new breakpoint's expression for the first time.</summary>
     /// <returns>Why the expression cannot be a breakpoint; null if it can.</returns>
@@ -312,4 +315,31 @@ internal sealed class Breakpoint(
         IsMet = expression.IsMet(_facts);
         return true;
     }
+
+    /// <summary>The messages at any of which the breakpoint stops; none if it has further
+    /// conditions.</summary>
+    private List<AwaitedMessage> FindMessages()
+    {
+        var isPlain = string.Join(" or ", expression.Counters) == text.Replace("\"", "");
+        string[] worded = [EntryCondition.Task, EntryCondition.State, EntryCondition.Framework];
+        if (!isPlain || expression.Counters.Any(one => !one.IsMessageWithOnly(worded)))
+        {
+            return [];
+        }
+
+        return
+        [
+            .. from counter in expression.Counters
+               let task = counter.FindPattern(EntryCondition.Task)
+               select new AwaitedMessage(
+                   counter.Type,
+                   counter.FindPattern(EntryCondition.State),
+                   task is null ? null : FindLabel(task),
+                   counter.FindPattern(EntryCondition.Framework)),
+        ];
+    }
+
+    private TaskLabel FindLabel(string id) => simulator.FrameworkTable.Known
+        .Select(framework => framework.Tasks.Find(new(id))?.Label)
+        .FirstOrDefault(label => label is not null) ?? new(id);
 }

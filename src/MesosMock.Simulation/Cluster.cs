@@ -173,16 +173,12 @@ public sealed class Cluster
             : null;
 
     /// <summary>For each action line, why it would be refused now; null if it would run.</summary>
-    internal IReadOnlyList<string?> Check(IReadOnlyList<string> lines, ActionWords words) =>
-        [.. FindRefusals(lines).Select(words.MessageOf)];
-
-    /// <inheritdoc cref="Check"/>
     internal IReadOnlyList<ActionRefusal?> FindRefusals(IReadOnlyList<string> lines) =>
         _simulator.Actions.Check(lines);
 
     /// <summary>For each action line, what it would do; null where that is not certain.</summary>
-    internal IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines, ActionWords words) =>
-        _simulator.Actions.Forecast(lines, words);
+    internal IReadOnlyList<ActionSentence?> Forecast(IReadOnlyList<string> lines) =>
+        _simulator.Actions.Forecast(lines);
 
     private static CallReply Ok(ReplyContent content) => CallReply.Done with { Content = content };
 
@@ -240,10 +236,12 @@ public sealed class Cluster
                 return ViewAgent(id) is { } agent
                     ? Ok(new ReplyContent.Agent(agent))
                     : CallReply.NotFound("");
-            case Command.Check { Lines: var lines, Words: var words }:
-                return Ok(new ReplyContent.Checks(Check(lines, words)));
-            case Command.Foretell { Lines: var lines, Words: var words }:
-                return Ok(new ReplyContent.Forecasts(Forecast(lines, words)));
+            case Command.Check { Lines: var lines }:
+                var reasons = FindRefusals(lines).Select(refusal => refusal?.Message);
+                return Ok(new ReplyContent.Checks([.. reasons]));
+            case Command.Foretell { Lines: var lines }:
+                var forecasts = Forecast(lines).Select(forecast => forecast?.Text);
+                return Ok(new ReplyContent.Forecasts([.. forecasts]));
             case Command.Act act:
                 return _simulator.Actions.Act(act.Line);
             default:

@@ -122,19 +122,13 @@ public abstract record Command
     /// Asks which lines of the action language would be refused now. Changes nothing; answered with
     /// <see cref="ReplyContent.Checks"/>.
     /// </summary>
-    public sealed record Check(IReadOnlyList<string> Lines) : Command
-    {
-        internal ActionWords Words { get; init; } = ActionWords.Recorded;
-    }
+    public sealed record Check(IReadOnlyList<string> Lines) : Command;
 
     /// <summary>
     /// Asks what lines of the action language would do now. Changes nothing; answered with
     /// <see cref="ReplyContent.Forecasts"/>.
     /// </summary>
-    public sealed record Foretell(IReadOnlyList<string> Lines) : Command
-    {
-        internal ActionWords Words { get; init; } = ActionWords.Recorded;
-    }
+    public sealed record Foretell(IReadOnlyList<string> Lines) : Command;
 
     /// <summary>Runs a line of the action language.</summary>
     public sealed record Act(string Line) : Command;

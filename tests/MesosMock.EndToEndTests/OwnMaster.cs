@@ -13,8 +13,7 @@ internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsync
 
     public RawControl Control { get; } = new(server.EndPoint.Port);
 
-    public (IClusterConsole OfPrograms, IClusterConsole OfScreen) Consoles =>
-        (server.Console, server.ScreenConsole);
+    public IClusterConsole Console => server.Console;
 
     public IPEndPoint? ControlEndPoint => server.ControlEndPoint;
 

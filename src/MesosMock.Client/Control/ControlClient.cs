@@ -117,6 +117,12 @@ public sealed class ControlClient : IDisposable
             : Read<MockConnection>(response);
     }
 
+    /// <summary>Runs the line of a console's key. An older mock runs it as if it were typed.
+    /// </summary>
+    internal Task<ActionReport> ActForKeyAsync(string line, CancellationToken cancellationToken) =>
+        CallAsync<ActionReport>(
+            "actions?typed=false", new() { ["action"] = line }, cancellationToken);
+
     /// <summary>Runs an action without targets.</summary>
     internal Task<ActionReport> ActAsync(
         string action, ActionParameters parameters, CancellationToken cancellationToken) =>

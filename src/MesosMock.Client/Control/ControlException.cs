@@ -23,4 +23,7 @@ public sealed class ControlException : Exception
 
     /// <summary>The message in the console's words; null if the mock has sent none.</summary>
     internal string? ShownMessage { get; init; }
+
+    /// <summary>The name of what helps, for which the console has a key; null for none.</summary>
+    internal string? ShownRemedy { get; init; }
 }

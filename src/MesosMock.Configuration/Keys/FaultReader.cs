@@ -61,7 +61,7 @@ internal static class FaultReader
 
         if (FaultCatalogue.Check(fault).Count == 0)
         {
-            foreach (var ignored in IgnoredParameters.Find(fault, cluster))
+            foreach (var ignored in IgnoredParameters.Find(fault, cluster).Select(one => one.Text))
             {
                 section.Warning("fault", ignored);
             }

@@ -329,7 +329,7 @@ internal sealed class CheckSession(ConsoleContext context)
     {
         if (Runner is not { } runner || Framework is not { } framework)
         {
-            context.Notify("the framework is no longer connected", Tone.Lost);
+            context.Announce("the framework is no longer connected", Tone.Lost);
             return;
         }
 
@@ -347,7 +347,7 @@ internal sealed class CheckSession(ConsoleContext context)
             text += $" · press {Key} Enter to play {check.Id}";
         }
 
-        context.Notify(text, CheckText.ToneOf(run.State));
+        context.Announce(text, CheckText.ToneOf(run.State));
         Survey();
     }
 

@@ -6,14 +6,9 @@ internal sealed class ConsoleApp
 {
     private const string AltPrefix = "Alt-";
 
-    private static readonly TimeSpan SuspendConfirmTime = TimeSpan.FromSeconds(2);
-
     private readonly Dictionary<Pane, IReadOnlyList<KeyBinding>> _bindings = [];
     private readonly HashSet<Pane> _visitedSinceBoard = [];
-    private long? _suspendAsked;
-
-    // The last action that can be undone and does not control the clock; null for none.
-    private (long Sequence, string Name)? _lastUndoable;
+    private StatusMessage? _suspendHint;
 
     public ConsoleApp(
         Func<ConsoleSources, IReadOnlyList<Pane>> createPanes, TimeProvider time)
@@ -83,7 +78,6 @@ internal sealed class ConsoleApp
     /// it.</summary>
     public bool Press(string key)
     {
-        Context.DropRefusal();
         if (IsUnboundAltCharacter(key))
         {
             // The terminal sends Esc and a quick next key as one Alt key.
@@ -96,6 +90,7 @@ internal sealed class ConsoleApp
             return true;
         }
 
+        Context.OnKey();
         if (Context.Dialog is { } dialog)
         {
             return PressIn(dialog, key);
@@ -143,7 +138,7 @@ internal sealed class ConsoleApp
     /// <summary>Runs a binding by its name, as a click does.</summary>
     public void Run(string name)
     {
-        Context.DropRefusal();
+        Context.OnKey();
         Bindings.FirstOrDefault(binding => binding.Name == name && binding.Applies())?.Run(Context);
     }
 
@@ -196,37 +191,32 @@ internal sealed class ConsoleApp
         Context.View = view;
         Context.Checks.Update();
         Context.Verdicts.Update(view, Context.Checks.Runs);
-        Context.CheckUndo();
-        Context.Heal.Update();
+        Context.Status.Update(view);
         BreakKeys.Follow(Context);
         return Deck.Update(view);
     }
 
-    public void Complete(string line, CallReply reply)
+    public void Complete(Intent.Act act, CallReply reply)
     {
         switch (reply.Content)
         {
             case ReplyContent.Action { Result: var result }:
                 Context.Sources.CheckRunner?.NoteUserAction(result.Sequence);
-                ShowResult(result);
+                ShowResult(act, result);
                 break;
             case ReplyContent.Refusal { Reason: var refusal }:
-                Context.Refuse(refusal.ShownMessage);
+                Context.Heal.OnRefusal(act);
+                Context.Refuse(refusal, act.IsTyped);
                 break;
             default:
+                Context.Heal.OnRefusal(act);
                 Context.Refuse(reply.Body);
                 break;
         }
     }
 
-    public void CompleteWrite(Intent.Write write, string place)
-    {
-        var effect = $"✓ {write.What} written into {place}";
-        Context.Show(new LastAction(effect, Undo: "", IsRefused: false)
-        {
-            UndoLine = Context.UndoLine,
-        });
-    }
+    public void CompleteWrite(Intent.Write write, string place) =>
+        Context.Announce($"✓ {write.What} written into {place}");
 
     public void AskToReplace(Intent.Write write, string place) =>
         Context.Open(new Question(
@@ -294,15 +284,14 @@ internal sealed class ConsoleApp
         }
         else if (Context.Facts.IsRemote || WasSuspendJustAsked())
         {
-            _suspendAsked = null;
             Context.Send(new Intent.Suspend());
         }
         else
         {
-            _suspendAsked = Context.Time.GetTimestamp();
             Context.Notify(
                 $"this also stops the mock master; press {KeyOf("suspend")} again to confirm",
                 Tone.Lost);
+            _suspendHint = Context.Status.Current;
         }
     }
 
@@ -312,61 +301,18 @@ internal sealed class ConsoleApp
         Pane.SelectStory(story, Context);
     }
 
+    /// <summary>A second press confirms for as long as the screen says so.</summary>
     private bool WasSuspendJustAsked() =>
-        _suspendAsked is { } asked && Context.Time.GetElapsedTime(asked) <= SuspendConfirmTime;
+        _suspendHint is not null && ReferenceEquals(_suspendHint, Context.Status.BeforeKey);
 
-    private void ShowResult(ActionResult result)
+    private void ShowResult(Intent.Act act, ActionResult result)
     {
-        ActionLineParser.Parse(result.Line, out var parsed);
-        var action = parsed?.Action.Info;
-
-        // A step to the next held event or call counts as a clock action.
-        var noun = action?.Name == BreakActions.Step ? "time" : action?.Noun;
-        if (noun != "time")
-        {
-            var name = action?.Title.TrimEnd('…') ?? "the last action";
-            _lastUndoable = result.UndoAction is null ? null : (result.Sequence, name);
-        }
-
-        var echo = EchoOf(result, noun);
-        Context.Show(Context.Heal.OnResult(echo, isHeal: parsed?.Action is HealAllAction));
-    }
-
-    private LastAction EchoOf(ActionResult result, string? noun)
-    {
-        var key = KeyOf(GlobalKeys.Undo);
+        var answer = Context.Heal.OnResult(act) ?? ActionText.AnswerOf(result, act.IsTyped);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
-        var effect = result.Warning is { } warning
+        var text = result.Warning is { } warning
             ? $"{ThemeMarks.Changing} {ShortId.Words(warning)}"
-            : $"✓ {remark}{ShortId.Words(result.ShownEffect)}";
-        var echo = new LastAction(effect, Undo: "", IsRefused: false)
-        {
-            IsOfTime = noun == "time",
-        };
-
-        // A user who steps through the effects of an action wants to undo the action, not the
-        // steps.
-        if (noun == "time" && _lastUndoable is var (earlier, name))
-        {
-            return echo with
-            {
-                Undo = $"press {key} to undo \"{name}\"",
-                UndoLine = $"undo {earlier}",
-                Undoes = earlier,
-            };
-        }
-
-        if (result.UndoAction is null)
-        {
-            return echo;
-        }
-
-        return echo with
-        {
-            Undo = $"press {key} to undo",
-            UndoLine = $"undo {result.Sequence} --if-last",
-            Undoes = result.Sequence,
-        };
+            : $"✓ {remark}{ShortId.Words(answer)}";
+        Context.Status.Show(new(text, Tone.Text) { Action = result.Sequence });
     }
 
     private bool PressIn(IDialog dialog, string key)

@@ -142,7 +142,7 @@ internal sealed class ConsoleCommands(
         }
         else
         {
-            context.Act(line);
+            context.Act(line, isTyped: true);
         }
     }
 

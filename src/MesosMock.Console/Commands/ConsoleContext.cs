@@ -9,10 +9,6 @@ internal sealed class ConsoleContext(TimeProvider time)
     private readonly List<IDialog> _dialogs = [];
     private readonly List<LogLine> _log = [];
     private ViewLabels? _labels;
-    private LastAction? _lastDoneAction;
-    private LastAction? _refusedAction;
-    private bool _isUndoRefused;
-    private long _undoCheckedAt;
 
     // The last submitted dialog, until the next key press. It reopens if the cluster refuses its
     // action line.
@@ -22,12 +18,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     // The story whose suggested action the user ran last; a stale snapshot may still suggest it.
     private long _lastFollowedStory;
 
-    public static readonly TimeSpan ToastTime = TimeSpan.FromSeconds(8);
-
     /// <summary>How long typing is ignored after the console has refused a key press.</summary>
     public static readonly TimeSpan IgnoreTime = TimeSpan.FromSeconds(1);
-
-    private static readonly TimeSpan UndoCheckInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Real time, not the simulated time of the cluster.</summary>
     public TimeProvider Time => time;
@@ -80,29 +72,12 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The newest snapshot; null before the first one.</summary>
     public ClusterView? View { get; set; }
 
-    /// <summary>The last action, or briefly a refused action; null if there is none.</summary>
-    public LastAction? LastAction =>
-        _refusedAction ?? (_isUndoRefused ? _lastDoneAction?.WithoutUndo() : _lastDoneAction);
-
-    public bool HasUndo => _lastDoneAction is { Undo.Length: > 0 } && !_isUndoRefused;
-
-    /// <summary>The number of the action that the undo key takes back; null if it would not work.
-    /// </summary>
-    public long? UndoableAction => HasUndo ? _lastDoneAction?.Undoes : null;
-
-    /// <summary>Time never goes back, so of a step only its pause can be undone.</summary>
-    public string UndoLine =>
-        _lastDoneAction is { IsOfTime: true } && !HasUndo && View is { Clock.IsPaused: true }
-            ? BreakActions.ResumeTime
-            : _lastDoneAction?.UndoLine ?? "undo";
-
     public ChaosRequest? LastRequest { get; set; }
 
     /// <summary>Text to show in front of the next action's result; may be empty.</summary>
     public string Remark { get; set; } = "";
 
-    /// <summary>The console's current notification; null once it has expired.</summary>
-    public Toast? Note { get; private set; }
+    public StatusMessages Status { get; } = new(time);
 
     public IReadOnlyList<LogLine> LogLines => _log;
 
@@ -142,83 +117,53 @@ internal sealed class ConsoleContext(TimeProvider time)
         typed.Reason = "";
     }
 
-    public void Notify(string text, Tone tone = Tone.Running)
-    {
-        _refusedAction = null;
-        Note = new Toast(text, tone, time.GetTimestamp());
-    }
+    /// <summary>Answers a key, until the next one.</summary>
+    public void Notify(string text, Tone tone = Tone.Running) =>
+        Status.Show(new(text, tone) { EndsAtKey = true });
 
-    /// <summary>Shows the result of an action line. After a refusal, its form reopens, and the next
-    /// key press removes the error.</summary>
-    public void Show(LastAction echo)
-    {
-        if (echo.IsRefused)
-        {
-            _refusedAction = echo;
-        }
-        else
-        {
-            _refusedAction = null;
-            _lastDoneAction = echo;
-            _isUndoRefused = false;
-            _undoCheckedAt = time.GetTimestamp();
-        }
+    /// <summary>Shows a message for some seconds, whatever the user presses meanwhile.</summary>
+    public void Announce(string text, Tone tone = Tone.Text) => Status.Show(new(text, tone));
 
-        var tone = echo.IsRefused ? Tone.Failed : Tone.Running;
-        Note = new Toast(echo.Effect, tone, time.GetTimestamp())
-        {
-            IsEcho = true,
-        };
-        if (echo.IsRefused && _submitted is { } typed)
+    /// <summary>Shows a refusal until the next key, and reopens the form that has caused it.
+    /// </summary>
+    public void Refuse(string reason)
+    {
+        Remark = "";
+        var text = $"{ThemeMarks.Failed} {ShortId.Words(reason)}";
+        Notify(text, Tone.Failed);
+        if (_submitted is { } typed)
         {
             _submitted = null;
-            typed.Reason = echo.Effect;
+            typed.Reason = text;
             Open(typed);
         }
     }
 
-    /// <summary>Asks the cluster now and then whether the last action can still be undone, since
-    /// a failure may end by itself. A later failure of the same agents does not bring the offer
-    /// back.</summary>
-    public void CheckUndo()
+    /// <summary>Shows the cluster's refusal, with the key that helps.</summary>
+    public void Refuse(ActionRefusal refusal, bool isTyped = false)
     {
-        if (_lastDoneAction is not { Undo.Length: > 0 } last || _isUndoRefused
-            || time.GetElapsedTime(_undoCheckedAt) < UndoCheckInterval)
+        var remedy = refusal.Sentence.Remedy;
+        var binding = remedy switch
         {
-            return;
-        }
-
-        _undoCheckedAt = time.GetTimestamp();
-        Send(new Intent.Check([last.UndoLine], TakeReason));
-
-        void TakeReason(IReadOnlyList<string?> reasons)
-        {
-            if (ReferenceEquals(last, _lastDoneAction))
-            {
-                _isUndoRefused |= reasons is [not null];
-            }
-        }
-    }
-
-    public void Refuse(string reason)
-    {
-        Heal.OnRefusal();
-        var effect = $"{ThemeMarks.Failed} {ShortId.Words(reason)}";
-        Show(new LastAction(effect, Undo: "", IsRefused: true));
+            Remedy.EndFailure => GlobalKeys.ActiveChanges,
+            Remedy.ListActive when View is { ActiveChanges.Count: > 0 } => GlobalKeys.ActiveChanges,
+            Remedy.AllowEndedTasks => "chaos",
+            Remedy.ResumeTime => "pause",
+            _ => null,
+        };
+        var key = binding is null ? null : FindKey(binding, PaneBindings());
+        var help = key is null ? "" : $"; {SentenceText.OfRemedy(remedy, key)}";
+        Refuse(SentenceText.Of(refusal, isTyped) + help);
     }
 
     /// <inheritdoc cref="ViewLabels.Of"/>
     public TaskLabel[] LabelsOf(IReadOnlyList<string> tasks) =>
         FindLabels()?.Of(tasks) ?? [.. tasks.Select(id => new TaskLabel(id))];
 
-    public void DropRefusal()
+    /// <summary>Ends what was only about the key before.</summary>
+    public void OnKey()
     {
-        if (_refusedAction is not null)
-        {
-            Note = null;
-        }
-
-        _refusedAction = null;
+        Status.OnKey();
         _submitted = null;
         Remark = "";
     }
@@ -269,7 +214,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     {
         if (wasShown && !IsFinal(line))
         {
-            SendAction(line);
+            SendAction(new Intent.Act(line));
         }
         else
         {
@@ -277,17 +222,16 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
     }
 
-    public void DropNote() => Note = null;
+    public void DropNote() => Status.Clear();
 
     public void BeginRun(ulong seed)
     {
-        _lastDoneAction = null;
         _lastFollowedStory = 0;
         LastRequest = null;
         LastShownMessage = null;
         Facts = Facts with { Seed = seed };
         Checks.BeginRun();
-        Notify("a fresh cluster has started; earlier actions are gone", Tone.Lost);
+        Announce("a fresh cluster has started; earlier actions are gone", Tone.Lost);
     }
 
     /// <summary>Briefly ignores typed characters after a key press was refused.</summary>
@@ -295,15 +239,6 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public bool IgnoresTyping =>
         _ignoresSince is { } since && time.GetElapsedTime(since) < IgnoreTime;
-
-    public void ExpireNote()
-    {
-        if (Note is { } note && time.GetElapsedTime(note.Since) >= ToastTime)
-        {
-            _refusedAction = null;
-            Note = null;
-        }
-    }
 
     /// <summary>Marks choices that are not possible now, with the reason.</summary>
     public void Check(IEnumerable<Choice> choices)
@@ -316,7 +251,7 @@ internal sealed class ConsoleContext(TimeProvider time)
         else if (asked.Length > 0)
         {
             string[] lines = [.. asked.Select(choice => choice.Check)];
-            var check = new Intent.Check(lines, reasons => SetReasons(asked, reasons));
+            var check = new Intent.Check(lines, refusals => SetReasons(asked, refusals));
             MenuEntry[] entries = [.. asked.OfType<MenuEntry>()];
             if (entries.Length > 0)
             {
@@ -340,19 +275,20 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     /// <summary>Runs an action line. Asks for confirmation if the action is irreversible, or may
     /// end more than one task.</summary>
-    public void Act(string line)
+    public void Act(string line, bool isTyped = false)
     {
         var action = ActionCatalogue.Read(line, out var hitsMany);
         var harmsMany = action?.Danger == Danger.Lasting && hitsMany;
         var needsQuestion = action?.Danger == Danger.Final || harmsMany;
-        if (action is not null && needsQuestion)
+        var act = new Intent.Act(line) { IsTyped = isTyped };
+        if (action is not null && needsQuestion && ChaosRequest.FindTitle(line) is { } title)
         {
-            Ask(line, accept => CreateFinalQuestion(
-                action, action.Title, ShortNames.Of(line), accept));
+            var detail = isTyped ? ShortNames.Of(line) : "";
+            Ask(act, accept => CreateFinalQuestion(action, title, detail, accept));
         }
         else
         {
-            SendAction(line);
+            SendAction(act);
         }
     }
 
@@ -360,29 +296,27 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// or has several targets.</summary>
     public void Act(ChaosRequest request)
     {
-        var title = request.Title;
-        var subject = request.SubjectIn(this);
-        var hidden = HiddenMarks();
-        if (hidden > 0)
+        var act = new Intent.Act(request.Line);
+        var needsQuestion = request.IsFinal || request.Targets.Count > 1;
+
+        // An invalid line has no title, and its refusal reopens the form.
+        if (!needsQuestion || request.FindTitle(this) is not { } title)
         {
-            subject += $"\n{hidden:N0} of them hidden by the filter";
+            SendAction(act, request);
+            return;
         }
 
-        if (request.IsFinal)
+        var detail = request.ListTargets(this);
+        if (HiddenMarks() is > 0 and var hidden)
         {
-            Ask(
-                request.Line,
-                accept => CreateFinalQuestion(request.Action, title, subject, accept),
-                request);
+            detail = $"{detail}\n{hidden:N0} of them hidden by the filter".TrimStart();
         }
-        else if (request.Targets.Count > 1)
-        {
-            Ask(request.Line, accept => new Question(title, subject, accept), request);
-        }
-        else
-        {
-            SendAction(request.Line, request);
-        }
+
+        Ask(act, CreateQuestion, request);
+
+        Question CreateQuestion(Action accept) => request.IsFinal
+            ? CreateFinalQuestion(request.Action, title, detail, accept)
+            : new Question(title, detail, accept);
     }
 
     /// <summary>Repeats the last action on other targets. Asks first unless it is harmless, because
@@ -396,8 +330,8 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
 
         Ask(
-            request.Line,
-            accept => new Question($"again: {request.Title}", request.SubjectIn(this), accept),
+            new Intent.Act(request.Line),
+            accept => new Question($"again: {request.FindTitle(this)}", detail: "", accept),
             request);
     }
 
@@ -417,7 +351,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>Asks for confirmation before an action line runs, unless the cluster would refuse
     /// it.</summary>
     public void Ask(
-        string line, Func<Action, Question> createQuestion, ChaosRequest? request = null)
+        Intent.Act act, Func<Action, Question> createQuestion, ChaosRequest? request = null)
     {
         if (RefusesChanges())
         {
@@ -426,37 +360,31 @@ internal sealed class ConsoleContext(TimeProvider time)
 
         var question = createQuestion(Accept);
         Open(question);
-        Send(new Intent.Check([line], WithdrawIfRefused, ShowEffect));
+        Send(new Intent.Check([act.Line], WithdrawIfRefused, ShowEffect));
 
-        void Accept() => SendAction(line, request);
+        void Accept() => SendAction(act, request);
 
-        void WithdrawIfRefused(IReadOnlyList<string?> reasons)
+        void WithdrawIfRefused(IReadOnlyList<ActionRefusal?> refusals)
         {
-            if (reasons is [{ } reason, ..] && _dialogs.Contains(question))
+            if (refusals is [{ } refusal, ..] && _dialogs.Contains(question))
             {
                 _dialogs.Remove(question);
-                Refuse(reason);
+                Refuse(refusal, act.IsTyped);
             }
         }
 
-        void ShowEffect(IReadOnlyList<string?> effects) =>
-            question.Effect = ShortId.Words(effects[0] ?? "");
+        void ShowEffect(IReadOnlyList<ActionSentence?> effects) =>
+            question.Effect = ShortId.Words(SentenceText.Of(effects)[0] ?? "");
     }
 
     private Question CreateFinalQuestion(
-        ActionInfo action, string title, string subject, Action accept)
+        ActionInfo action, string title, string detail, Action accept)
     {
-        var key = KeyOf(GlobalKeys.Undo, Everywhere);
-        var warning = action switch
-        {
-            { Undo: UndoKind.None } => "This cannot be undone.",
-            { UndoWarning: { } describe } => describe(key),
-            _ => $"You can undo this with {key}, but tasks that have ended do not return.",
-        };
-        return new Question(title, $"{subject}\n{warning}", accept) { IsFinal = true };
+        var warning = ActionText.WarnOf(action, KeyOf(GlobalKeys.Undo, Everywhere));
+        return new Question(title, $"{detail}\n{warning}".TrimStart(), accept) { IsFinal = true };
     }
 
-    private void SendAction(string line, ChaosRequest? request = null)
+    private void SendAction(Intent.Act act, ChaosRequest? request = null)
     {
         if (RefusesChanges())
         {
@@ -465,7 +393,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
         LastRequest = request ?? LastRequest;
         (request?.Targets as MarkedTargets)?.Unmark();
-        Send(new Intent.Act(line));
+        Send(act);
     }
 
     private ViewLabels? FindLabels()
@@ -481,17 +409,17 @@ internal sealed class ConsoleContext(TimeProvider time)
     private static bool IsFinal(string line) =>
         ActionCatalogue.Read(line, out _) is { Danger: Danger.Final };
 
-    private static void SetReasons(Choice[] choices, IReadOnlyList<string?> reasons)
+    private static void SetReasons(Choice[] choices, IReadOnlyList<ActionRefusal?> refusals)
     {
-        foreach (var (choice, reason) in choices.Zip(reasons))
+        foreach (var (choice, reason) in choices.Zip(SentenceText.Of(refusals)))
         {
             choice.Reason = ShortNames.Of(reason ?? "");
         }
     }
 
-    private static void SetEffects(MenuEntry[] entries, IReadOnlyList<string?> effects)
+    private static void SetEffects(MenuEntry[] entries, IReadOnlyList<ActionSentence?> effects)
     {
-        foreach (var (entry, effect) in entries.Zip(effects))
+        foreach (var (entry, effect) in entries.Zip(SentenceText.Of(effects)))
         {
             entry.Effect = ShortId.Words(effect ?? "");
         }

@@ -7,14 +7,18 @@ internal abstract record Intent
     {
     }
 
-    public sealed record Act(string Line) : Intent;
+    public sealed record Act(string Line) : Intent
+    {
+        /// <summary>Whether the user has written the line, and not only pressed a key.</summary>
+        public bool IsTyped { get; init; }
+    }
 
     /// <summary>Check action lines without running them: why each would be refused, or null, and
     /// what it would do, or null if unknown.</summary>
     public sealed record Check(
         IReadOnlyList<string> Lines,
-        Action<IReadOnlyList<string?>> TakeReasons,
-        Action<IReadOnlyList<string?>>? TakeEffects = null) : Intent;
+        Action<IReadOnlyList<ActionRefusal?>> TakeRefusals,
+        Action<IReadOnlyList<ActionSentence?>>? TakeEffects = null) : Intent;
 
     /// <summary>Read a real task's output; null if the task has no sandbox.</summary>
     public sealed record ReadOutput(TaskView Task, Action<TaskOutput?> Take) : Intent;
@@ -39,28 +43,4 @@ internal abstract record Intent
     public sealed record UseTheme(string Name) : Intent;
 }
 
-/// <summary>The last action's effect, or why it was refused, as shown above the footer.</summary>
-internal sealed record LastAction(string Effect, string Undo, bool IsRefused)
-{
-    /// <summary>The line that undoes this action only, not later actions of other users.</summary>
-    public string UndoLine { get; init; } = "undo";
-
-    /// <summary>The number of the action that <see cref="UndoLine"/> takes back; null for none.
-    /// </summary>
-    public long? Undoes { get; init; }
-
-    /// <summary>Whether the action controls the clock, or steps to the next message.</summary>
-    public bool IsOfTime { get; init; }
-
-    public LastAction WithoutUndo() => this with { Undo = "" };
-}
-
 internal sealed record LogLine(TimeOnly Time, Tone Tone, string Text);
-
-/// <summary>A console notification that disappears after some time.</summary>
-internal sealed record Toast(string Text, Tone Tone, long Since)
-{
-    /// <summary>Whether the notification only repeats the last action's result on the
-    /// screen.</summary>
-    public bool IsEcho { get; init; }
-}

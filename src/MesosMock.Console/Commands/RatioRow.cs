@@ -4,18 +4,17 @@ using MesosMock.Simulation.Emulation;
 namespace MesosMock.Console.Commands;
 
 /// <summary>A row of the ratios pane.</summary>
-/// <param name="Name">The row's name in the list.</param>
 /// <param name="Key">The row's name in action lines.</param>
 /// <param name="Meaning">The meaning of the value, used as the title of its form.</param>
 /// <param name="Effect">What the value does, in sentences.</param>
-internal sealed record RatioRow(string Name, string Key, string Meaning, string Effect)
+internal sealed record RatioRow(string Key, string Meaning, string Effect)
 {
     private static readonly RatioRow AgentInterval = new(
-        "agent ratios apply every", "agent_interval", "time between two draws of agent failures",
+        "agent_interval", "time between two draws of agent failures",
         "After each such interval, the five ratios of agents decide which agents fail.");
 
     private static readonly RatioRow LossInterval = new(
-        "resources are lost every", "resources_interval", "time between two losses of resources",
+        "resources_interval", "time between two losses of resources",
         "After each such interval, the agents lose that ratio of their free resources.");
 
     private static readonly RatioRow[] AgentShares =
@@ -42,7 +41,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
 
     /// <summary>Ratio of tasks that fail with TASK_ERROR at launch.</summary>
     public static RatioRow Error { get; } = new(
-        "tasks get ERROR at launch", "task_error", "ratio of launches that get TASK_ERROR",
+        "task_error", "ratio of launches that get TASK_ERROR",
         "The master refuses this ratio of the launches with TASK_ERROR.")
     {
         ShortName = "ERROR",
@@ -54,7 +53,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
     [
         .. Shares,
         Error,
-        new("LOST tasks come back", "task_lost_recovered", "ratio of lost tasks that run again",
+        new("task_lost_recovered", "ratio of lost tasks that run again",
             "This ratio of the tasks that a ratio has made LOST reports RUNNING again later.")
         {
             Whole = "lost tasks",
@@ -65,8 +64,11 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
     public static IReadOnlyList<RatioRow> All { get; } =
         [.. First, .. AgentTimes(), .. TaskSettings(), .. ResourceRows()];
 
+    /// <summary>The row's name in the list.</summary>
+    public string Name => SettingText.LabelOf(Key);
+
     /// <summary>The name of the state alone, for a ratio of tasks.</summary>
-    public string ShortName { get; private init; } = Name;
+    public string ShortName { get; private init; } = "";
 
     /// <summary>What a ratio is a part of, unless it also hits services; empty for other rows.
     /// </summary>
@@ -103,7 +105,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
         var name = TaskStateText.WordOf(state);
         var jobs = state == TaskState.Dropped ? "launches" : "jobs";
         return new(
-            $"tasks get {name}", key, $"ratio of tasks that get TASK_{name}",
+            key, $"ratio of tasks that get TASK_{name}",
             $"This ratio of the {jobs} gets TASK_{name}. When you set it, the same ratio of the "
                 + $"running services gets it now, and again every {ServiceRatio.UsualInterval}.")
         {
@@ -114,7 +116,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
     }
 
     private static RatioRow OfAgentFailure(string verb, string key, string effect) => new(
-        $"agents {verb}", key, $"ratio of agents that {verb} in each interval",
+        key, $"ratio of agents that {verb} in each interval",
         $"The ratio of the agents that {verb} in each interval. {effect}")
     {
         Interval = AgentInterval,
@@ -124,32 +126,32 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
     private static RatioRow[] AgentTimes() =>
     [
         AgentInterval,
-        new("agents are unreachable after", "delay_agent_detected",
+        new("delay_agent_detected",
             "time until a failed agent is unreachable",
             "The master notices after this time that an agent has failed."),
-        new("an agent's outage lasts", "delay_agent_return", "time until a failed agent returns",
+        new("delay_agent_return", "time until a failed agent returns",
             "A failed agent that can return does so after this time."),
-        new("agents first register after", "delay_agent_registration",
+        new("delay_agent_registration",
             "time until agents register, at the next start",
             "At the mock's next start, the agents register only after this time."),
     ];
 
     private static RatioRow[] TaskSettings() =>
     [
-        new("tasks are STAGING after", "delay_task_staging", "time from a launch to STAGING",
+        new("delay_task_staging", "time from a launch to STAGING",
             "A launched task is STAGING after this time."),
-        new("tasks are STARTING after", "delay_task_starting", "time from STAGING to STARTING",
+        new("delay_task_starting", "time from STAGING to STARTING",
             "A staging task is STARTING after this time."),
-        new("tasks are RUNNING after", "delay_task_next_state",
+        new("delay_task_next_state",
             "time to RUNNING, and then to the end",
             "A starting task is RUNNING after this time. It then runs as long again, unless a "
                 + "task rule says how long."),
-        new("LOST tasks come back after", "delay_task_lost_recovered",
+        new("delay_task_lost_recovered",
             "time until a lost task runs again",
             "A lost task that recovers is RUNNING again after this time."),
-        new("send TASK_STAGING", "send_task_staging", "whether STAGING is sent as an update",
+        new("send_task_staging", "whether STAGING is sent as an update",
             "If this is on, frameworks get an update for STAGING. A real master sends none."),
-        new("LOST unless PARTITION_AWARE", "follow_capabilities",
+        new("follow_capabilities",
             "whether a lack of PARTITION_AWARE means LOST",
             "If this is on, a framework without PARTITION_AWARE gets LOST in place of DROPPED, "
                 + "GONE and UNREACHABLE, as from a real master."),
@@ -157,7 +159,7 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
 
     private static RatioRow[] ResourceRows() =>
     [
-        new("free resources are lost", "resources_lost",
+        new("resources_lost",
             "ratio of free resources lost in each interval",
             "This ratio of the free resources vanishes in each interval, for a while.")
         {
@@ -165,14 +167,14 @@ internal sealed record RatioRow(string Name, string Key, string Meaning, string 
             Whole = "free resources",
         },
         LossInterval,
-        new("resources return after", "delay_resources_return", "time until resources are back",
+        new("delay_resources_return", "time until resources are back",
             "Lost resources are offered again after this time."),
-        new("competing frameworks", "competitors", "number of frameworks that compete for offers",
+        new("competitors", "number of frameworks that compete for offers",
             "This many simulated frameworks compete with yours for offers."),
-        new("CPUs that each one wants", "competitor_cpus",
+        new("competitor_cpus",
             "CPUs that each competitor wants; 0 for all",
             "Each competitor wants this many CPUs; with 0, all that it is offered."),
-        new("MB that each one wants", "competitor_mem", "MB that each competitor wants; 0 for all",
+        new("competitor_mem", "MB that each competitor wants; 0 for all",
             "Each competitor wants this many MB; with 0, all that it is offered.")
         {
             Step = 128,

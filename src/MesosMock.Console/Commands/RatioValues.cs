@@ -35,15 +35,7 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>The ratio of a row as an integer, where <see cref="Whole"/> is 100%.</summary>
     public int WholeOf(RatioRow row) => (int)Math.Round((ShareOf(row) ?? 0) * Whole);
 
-    public string TextOf(RatioRow row) => TextOf(_values[row.Key]);
-
-    /// <summary>A value for display; ratios in percent.</summary>
-    public static string TextOf(RatioValue value) => value switch
-    {
-        RatioValue.Share share => $"{share.Value * 100:0.##}%",
-        RatioValue.Switch { IsOn: var isOn } => isOn ? "on" : "off",
-        _ => value.ToString(),
-    };
+    public string TextOf(RatioRow row) => SettingText.TextOf(_values[row.Key]);
 
     /// <summary>A row's value; null for a setting that an older mock lacks.</summary>
     public RatioValue? ValueOf(RatioRow row) => _values.GetValueOrDefault(row.Key);
@@ -120,7 +112,8 @@ internal sealed class RatioValues(TimeProvider time)
             : IntervalOf(row);
 
     /// <summary>The permanent value that a ratio gets when its temporary value expires.</summary>
-    public string LastingOf(RatioRow row) => TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
+    public string LastingOf(RatioRow row) =>
+        SettingText.TextOf(TemporaryOf(row)?.Lasting ?? BeforeOf(row));
 
     /// <summary>Changes a value by tenths of a percent, of a second or of the row's step; turns a
     /// switch on or off.</summary>

@@ -68,16 +68,14 @@ internal static class ScenarioExport
         });
     }
 
-    /// <summary>Shows the exported scenario file, which begins with instructions for running
-    /// it.</summary>
+    /// <summary>Shows the exported scenario file below its path and the command that runs it.
+    /// </summary>
     public static void Complete(ScenarioText scenario, string place, ConsoleContext context)
     {
-        context.Show(new LastAction($"✓ {scenario.RunLine}", Undo: "", IsRefused: false)
-        {
-            UndoLine = context.UndoLine,
-        });
+        context.Announce($"✓ {scenario.What} exported");
         context.Open(new TextPage(
-            $"{scenario.What} exported", $"{SafeText.Of(place)}\n\n{scenario.Text.TrimEnd()}"));
+            $"{scenario.What} exported",
+            $"{SafeText.Of(place)}\n{scenario.RunLine}\n\n{scenario.Text.TrimEnd()}"));
     }
 
     private static string Unquote(string text)

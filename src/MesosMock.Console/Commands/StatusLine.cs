@@ -23,7 +23,7 @@ internal static class StatusLine
             room -= ReadOnly.Length + 1;
         }
 
-        var parts = FitRatios(app.Context, room);
+        var parts = FitNames(app.Context, room);
         while (WidthOf(parts) > room && parts.Exists(part => part.Rank > Essential))
         {
             var highest = parts.Max(part => part.Rank);
@@ -71,15 +71,20 @@ internal static class StatusLine
     private static int WidthOf(List<Part> parts) =>
         parts.Sum(part => part.Text.Columns + 2) - 1;
 
-    /// <summary>The parts, with as many badges of ratios as leave room for the clock. The other
-    /// ratios are only counted.</summary>
-    private static List<Part> FitRatios(ConsoleContext context, int room)
+    /// <summary>The parts, with as many names of faults and ratios as leave room for the clock. The
+    /// others are only counted.</summary>
+    private static List<Part> FitNames(ConsoleContext context, int room)
     {
         var ratios = context.View?.ActiveChanges.Count(item => item.Ratio is not null) ?? 0;
-        var parts = PartsOf(context, namedRatios: ratios);
+        var parts = PartsOf(context, namedRatios: ratios, namesFaults: true);
+        if (!Fits())
+        {
+            parts = PartsOf(context, namedRatios: ratios, namesFaults: false);
+        }
+
         for (var named = ratios - 1; ratios > 1 && named >= 0 && !Fits(); named--)
         {
-            parts = PartsOf(context, named);
+            parts = PartsOf(context, named, namesFaults: false);
         }
 
         return parts;
@@ -87,7 +92,7 @@ internal static class StatusLine
         bool Fits() => WidthOf(parts.FindAll(part => part.Rank <= Clock)) <= room;
     }
 
-    private static List<Part> PartsOf(ConsoleContext context, int namedRatios)
+    private static List<Part> PartsOf(ConsoleContext context, int namedRatios, bool namesFaults)
     {
         List<Part> parts =
         [
@@ -103,7 +108,7 @@ internal static class StatusLine
             .AddTime(view.Now - view.StartedAt);
         parts.Add(new Part(Clock, uptime.Finish()));
         parts.Add(new Part(Essential, MasterText.DescribeLeader(view)));
-        parts.AddRange(ActiveChangesOf(view, namedRatios));
+        parts.AddRange(ActiveChangesOf(view, namedRatios, namesFaults));
 
         // A check keeps its limits.
         if (view.Options.Design.HasNoTimeLimit
@@ -150,7 +155,7 @@ internal static class StatusLine
     private static string CountsOf(ClusterView view)
     {
         var registered = view.Agents.Count;
-        var listed = view.ListedAgents.Count;
+        var listed = view.ListedAgents.Count(agent => !agent.HasLeft);
         var agents = registered < listed ? $"{registered:N0}/{listed:N0}" : $"{registered:N0}";
         var noun = listed == 1 ? "agent" : "agents";
         var count = view.Frameworks.Count;
@@ -160,7 +165,8 @@ internal static class StatusLine
 
     /// <summary>The clock comes first in the status line, since it explains why nothing else
     /// moves.</summary>
-    private static IEnumerable<Part> ActiveChangesOf(ClusterView view, int namedRatios)
+    private static IEnumerable<Part> ActiveChangesOf(
+        ClusterView view, int namedRatios, bool namesFaults)
     {
         var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
         HashSet<string> shown = [];
@@ -168,7 +174,9 @@ internal static class StatusLine
         var others = byIsRatio[false].OrderBy(item => item.Kind != ActiveChangeKind.Clock);
         foreach (var item in others.Concat(JoinRatios([.. byIsRatio[true]], namedRatios)))
         {
-            var text = Summarize(item, view, counts[item.Kind]);
+            var text = namesFaults && item.Kind == ActiveChangeKind.Fault
+                ? ActiveChangeText.LineOf(item, view.Now)
+                : Summarize(item, view, counts[item.Kind]);
             if (shown.Add(text))
             {
                 var line = new TextLine().In(ActiveChangeText.ToneOf(item), RowLook.Alarm);
@@ -203,8 +211,7 @@ internal static class StatusLine
         {
             { Kind: ActiveChangeKind.Fault } when countOfKind > 1 => $"{countOfKind:N0} faults",
             { Kind: ActiveChangeKind.Breakpoint } => Counts.Of(countOfKind, "breakpoint"),
-            { IsPause: true } when view.Breaks?.Current is { } number =>
-                $"{line} at breakpoint {number}",
+            { IsPause: true } when view.Breaks?.Current is not null => $"{line} at a breakpoint",
             _ => line,
         };
     }

@@ -18,7 +18,7 @@ internal static class ActiveChangeText
         AgentCondition.Well => Tone.Running,
         AgentCondition.Killed or AgentCondition.Gone => Tone.Failed,
         AgentCondition.Partitioned or AgentCondition.Disconnected => Tone.Unreachable,
-        AgentCondition.Removed => Tone.Away,
+        AgentCondition.Removed or AgentCondition.Replaced => Tone.Away,
         _ => Tone.Changing,
     };
 

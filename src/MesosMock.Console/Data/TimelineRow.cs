@@ -13,7 +13,7 @@ internal sealed class TimelineRow(JournalEntry entry)
     private IReadOnlyList<TaskLabel>? _tasks;
     private TaskLabel[] _hit = [];
     private string _effect = "";
-    private string _shownEffect = "";
+    private string? _answer;
 
     /// <summary>The journal entry, or the first of several.</summary>
     public JournalEntry Entry => entry;
@@ -71,9 +71,7 @@ internal sealed class TimelineRow(JournalEntry entry)
         var summary = note.Content as ActionSummary;
         var hit = summary?.Facts.Tasks ?? [];
         _hit = [.. hit.Take(EntriesMax).Select(task => task.Label)];
-        _shownEffect = _hit is [var only]
-            ? $" {sign} {summary?.LabelledText ?? OlderMockText.PutLabel(effect.Text, only)}"
-            : _effect;
+        _answer = summary?.ScreenText is { } answer ? $"{sign} {answer}" : null;
         OnChange();
         return true;
     }
@@ -103,7 +101,7 @@ internal sealed class TimelineRow(JournalEntry entry)
             return $"{Text}: {TaskLabel.List(Tasks, countMax: 1)}";
         }
 
-        return CreateText(entry.WithLabel(), _shownEffect);
+        return _answer ?? CreateText(entry.WithLabel(), _effect);
     }
 
     private string CreateText(in JournalEntry first, string effect)

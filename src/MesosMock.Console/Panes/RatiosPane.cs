@@ -166,11 +166,16 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         }
     }
 
-    private MenuEntry EntryOf(RatioPreset preset, ConsoleContext context) =>
-        new(preset.Letter, preset.Name, () => _values.Set(preset.Values, context))
+    private MenuEntry EntryOf(RatioPreset preset, ConsoleContext context)
+    {
+        return new(preset.Letter, preset.Name, SetAll) { Note = preset.Note };
+
+        void SetAll()
         {
-            Note = preset.Note,
-        };
+            context.Remark = preset.Name;
+            _values.Set(preset.Values, context);
+        }
+    }
 
     private void Raise(RatioRow row, ConsoleContext context)
     {
@@ -260,7 +265,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         if (_values.TemporaryOf(row) is { } held && View is { } view)
         {
             line.Add(Tone.Changing, $"{SpanText.Countdown(held.Until - view.Now)} left, then ")
-                .Add(RatioValues.TextOf(held.Lasting));
+                .Add(SettingText.TextOf(held.Lasting));
         }
         else if (_values.IntervalOf(row) is { Length: > 0 } ofServices)
         {

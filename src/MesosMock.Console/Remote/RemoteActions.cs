@@ -1,4 +1,5 @@
 using System.Text.Json;
+using MesosMock.Client.Control;
 using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
@@ -7,22 +8,21 @@ namespace MesosMock.Console.Remote;
 /// returns.</summary>
 /// <param name="control">The mock.</param>
 /// <param name="address">Its address, for messages.</param>
-/// <param name="findView">The newest snapshot, which has the labels for an older mock's answers;
-/// null before the first.</param>
-internal sealed class RemoteActions(
-    ControlClient control, RemoteAddress address, Func<ClusterView?> findView)
+internal sealed class RemoteActions(ControlClient control, RemoteAddress address)
 {
-    private ViewLabels? _labels;
-
     public IReadOnlyList<string> Known { get; set; } = [];
 
     /// <summary>Runs an action line on the remote mock. If the mock does not answer, the action
-    /// counts as refused.</summary>
-    public async Task<CallReply> ActAsync(string line, CancellationToken cancellation)
+    /// counts as refused. The sentences of an older mock are shown as they come.</summary>
+    public async Task<CallReply> ActAsync(
+        string line, bool isTyped, CancellationToken cancellation)
     {
         try
         {
-            var report = await control.ActAsync(Spell(line), cancellation).ConfigureAwait(false);
+            var running = isTyped
+                ? control.ActAsync(Spell(line), cancellation)
+                : control.ActForKeyAsync(Spell(line), cancellation);
+            var report = await running.ConfigureAwait(false);
             if (report.Sequence <= 0)
             {
                 throw new JsonException("no action");
@@ -39,18 +39,17 @@ internal sealed class RemoteActions(
                 report.UndoAction)
             {
                 Warning = report.Warning,
-                ShownEffect = report.ShownEffect
-                    ?? OlderMockText.ShowEffect(report.Action, report.Effect, FindLabel),
+                Answer = report.ShownEffect ?? report.Effect,
             };
             return new(200, result.Effect, new ReplyContent.Action(result));
         }
         catch (Exception error) when (RefusalOf(error, cancellation) is { } refusal)
         {
-            return new(refusal.Status, refusal.Message, new ReplyContent.Refusal(refusal));
+            return ActionRunner.Refuse(refusal);
         }
     }
 
-    public async Task<ShownChecks> CheckAsync(
+    public async Task<RemoteLineChecks> CheckAsync(
         IReadOnlyList<string> lines, CancellationToken cancellation)
     {
         try
@@ -64,12 +63,12 @@ internal sealed class RemoteActions(
 
             var forecasts = checks.Forecasts ?? new string?[lines.Count];
             return new(
-                checks.ShownReasons ?? Reword(checks.Reasons, OlderMockText.ShowRefusal),
-                checks.ShownForecasts ?? Reword(forecasts, OlderMockText.PutLabels));
+                [.. checks.Reasons.Select((reason, i) => RefusalOf(reason, i, checks))],
+                [.. forecasts.Select((text, i) => ReadSentence(text, checks.ShownForecasts, i))]);
         }
         catch (Exception error) when (RefusalOf(error, cancellation) is { } refusal)
         {
-            return new([.. lines.Select(_ => refusal.ShownMessage)], new string?[lines.Count]);
+            return new([.. lines.Select(_ => refusal)], new ActionSentence?[lines.Count]);
         }
     }
 
@@ -94,14 +93,33 @@ internal sealed class RemoteActions(
         where T : struct, Enum =>
         Enum.TryParse<T>(word, ignoreCase: true, out var value) ? value : default;
 
+    private static ActionRefusal? RefusalOf(string? reason, int place, LineChecks checks)
+    {
+        if (ReadSentence(reason, checks.ShownReasons, place) is not { } sentence)
+        {
+            return null;
+        }
+
+        var remedy = ParseEnum<Remedy>(checks.ShownRemedies?.ElementAtOrDefault(place) ?? "");
+        return ActionRefusal.FromReason(sentence with { Remedy = remedy });
+    }
+
+    private static ActionSentence? ReadSentence(
+        string? text, IReadOnlyList<string?>? shown, int place) => text is null
+            ? null
+            : new(text, new SentenceFacts.Received(shown?.ElementAtOrDefault(place) ?? text));
+
     private ActionRefusal? RefusalOf(Exception error, CancellationToken cancellation)
     {
         if (error is ControlException refused)
         {
+            var facts = new SentenceFacts.Received(refused.ShownMessage ?? refused.Message);
             return new ActionRefusal(refused.Status, refused.Message, refused.Nearest)
             {
-                ShownMessage =
-                    refused.ShownMessage ?? OlderMockText.ShowRefusal(refused.Message, FindLabel),
+                Sentence = new(refused.Message, facts)
+                {
+                    Remedy = ParseEnum<Remedy>(refused.ShownRemedy ?? ""),
+                },
             };
         }
 
@@ -115,25 +133,11 @@ internal sealed class RemoteActions(
         return null;
     }
 
-    private string?[] Reword(
-        IReadOnlyList<string?> texts, Func<string, Func<string, TaskLabel>, string> reword) =>
-        [.. texts.Select(text => text is null ? null : reword(text, FindLabel))];
-
-    private TaskLabel FindLabel(string task)
-    {
-        if (findView() is { } view && _labels?.View != view)
-        {
-            _labels = new(view);
-        }
-
-        return _labels?.Of([task])[0] ?? new TaskLabel(task);
-    }
-
     /// <summary>An older mock knows <c>heal</c> by another name.</summary>
     private string Spell(string line) =>
         line == HealAllAction.Name && !Known.Contains(line) ? HealAllAction.ReleasedName : line;
 }
 
-/// <summary>The reason and the forecast of each checked line, in the screen's words.</summary>
-internal sealed record ShownChecks(
-    IReadOnlyList<string?> Reasons, IReadOnlyList<string?> Forecasts);
+/// <summary>The refusal and the forecast of each checked line.</summary>
+internal sealed record RemoteLineChecks(
+    IReadOnlyList<ActionRefusal?> Refusals, IReadOnlyList<ActionSentence?> Forecasts);

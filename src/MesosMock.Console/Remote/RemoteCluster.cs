@@ -8,7 +8,7 @@ namespace MesosMock.Console.Remote;
 /// After a connection error it reconnects with exponential backoff and keeps the last
 /// snapshot.</summary>
 internal sealed class RemoteCluster
-    : IClusterConsole, ITaskOutputs, IOfferDescriptions, IAsyncDisposable
+    : IClusterConsole, IScreenActions, ITaskOutputs, IOfferDescriptions, IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan FreshClusterTime = TimeSpan.FromMilliseconds(300);
@@ -55,7 +55,7 @@ internal sealed class RemoteCluster
         };
         _address = new(url);
         _time = time;
-        _actions = new(_calls, _address, () => Newest);
+        _actions = new(_calls, _address);
         _checks = new(_calls, _address, PostRequest);
     }
 
@@ -98,13 +98,21 @@ internal sealed class RemoteCluster
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Post(() => _actions.CheckAsync(lines, _stop.Token), checks => take(checks.Reasons));
+        FindRefusals(lines, refusals => take([.. refusals.Select(refusal => refusal?.Message)]));
 
-    public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
+    public void FindRefusals(
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
+        Post(() => _actions.CheckAsync(lines, _stop.Token), checks => take(checks.Refusals));
+
+    public void Forecast(
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take) =>
         Post(() => _actions.CheckAsync(lines, _stop.Token), checks => take(checks.Forecasts));
 
     public void Act(string line, Action<CallReply> take) =>
-        Post(() => _actions.ActAsync(line, _stop.Token), take);
+        Post(() => _actions.ActAsync(line, isTyped: true, _stop.Token), take);
+
+    public void ActForKey(string line, Action<CallReply> take) =>
+        Post(() => _actions.ActAsync(line, isTyped: false, _stop.Token), take);
 
     public void ReadOutput(TaskView task, Action<TaskOutput?> take) =>
         Post(() => _actions.ReadOutputAsync(task, _stop.Token), take);

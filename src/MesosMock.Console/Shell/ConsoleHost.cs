@@ -11,6 +11,7 @@ internal sealed class ConsoleHost : IDisposable
     public const int LogLinesWaitingMax = 10_000;
 
     private const int CopiedShownMax = 100;
+    private const string NotStarted = "the server has not started yet";
 
     // Turns off the UI library's own wait, which is expensive; the console waits between loop
     // iterations itself.
@@ -138,7 +139,7 @@ internal sealed class ConsoleHost : IDisposable
     }
 
     /// <summary>Shows a warning for some seconds.</summary>
-    public void Warn(string text) => Post(() => _app.Context.Notify(text, Tone.Lost));
+    public void Warn(string text) => Post(() => _app.Context.Announce(text, Tone.Lost));
 
     /// <summary>Suspends the process, and redraws the screen afterwards.</summary>
     public void Suspend() => Post(() =>
@@ -475,7 +476,7 @@ internal sealed class ConsoleHost : IDisposable
 
         if (problem.Length > 0)
         {
-            _app.Context.Notify(problem, Tone.Failed);
+            _app.Context.Announce(problem, Tone.Failed);
         }
         else if (theme is not null)
         {
@@ -490,7 +491,7 @@ internal sealed class ConsoleHost : IDisposable
             switch (intent)
             {
                 case Intent.Act act:
-                    Act(act.Line);
+                    Act(act);
                     break;
                 case Intent.Check check:
                     Check(check);
@@ -558,32 +559,41 @@ internal sealed class ConsoleHost : IDisposable
 
     private void Check(Intent.Check check)
     {
-        if (_cluster is null)
+        if (_cluster is not IScreenActions actions)
         {
-            check.TakeReasons([.. check.Lines.Select(_ => "the server has not started yet")]);
+            var refusal = ActionRefusal.Impossible(NotStarted);
+            check.TakeRefusals([.. check.Lines.Select(_ => refusal)]);
             return;
         }
 
-        _cluster.Check(check.Lines, OnConsoleThread(check.TakeReasons));
+        actions.FindRefusals(check.Lines, OnConsoleThread(check.TakeRefusals));
         if (check.TakeEffects is { } take)
         {
-            _cluster.Foretell(check.Lines, OnConsoleThread(take));
+            actions.Forecast(check.Lines, OnConsoleThread(take));
         }
     }
 
-    private void Act(string line)
+    private void Act(Intent.Act act)
     {
         if (_cluster is null)
         {
-            _app.Context.Refuse("the server has not started yet");
+            _app.Context.Refuse(NotStarted);
             return;
         }
 
-        _cluster.Act(line, OnConsoleThread<CallReply>(ShowReply));
+        var take = OnConsoleThread<CallReply>(ShowReply);
+        if (!act.IsTyped && _cluster is IScreenActions actions)
+        {
+            actions.ActForKey(act.Line, take);
+        }
+        else
+        {
+            _cluster.Act(act.Line, take);
+        }
 
         void ShowReply(CallReply reply)
         {
-            _app.Complete(line, reply);
+            _app.Complete(act, reply);
             _views?.EndPause();
         }
     }

@@ -88,7 +88,7 @@ internal sealed class ConsoleScreen : IDisposable
     {
         IsStale = false;
         _isFiltering = _app.IsFiltering;
-        _app.Context.ExpireNote();
+        _app.Context.Status.Expire();
         if (_wasDragged)
         {
             // The note waits for the frame, since the pane under the mouse drops earlier notes.

@@ -60,35 +60,24 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
 
     public int EchoRows(int width)
     {
-        if (app.IsFiltering || app.Context.Note is not { } note)
+        if (app.IsFiltering || app.Context.Status.Current is not { } message)
         {
             return 1;
         }
 
-        return ToneDrawing.Wrap(note.Text, width - 2).Count;
+        return ToneDrawing.Wrap(message.Text, width - 2).Count;
     }
 
     public bool WriteEcho(int index, TextLine line)
     {
         _undoStart = NoUndo;
-        var context = app.Context;
         if (app.IsFiltering)
         {
             line.Add(Tone.Key, " /");
         }
-        else if (context.Note is { } note && NeedsOwnLine(note, line.Room))
+        else if (app.Context.Status.Current is { } message)
         {
-            var lines = ToneDrawing.Wrap(note.Text, line.Room - 2);
-            if (index < lines.Count)
-            {
-                line.Add(' ').Add(note.Tone, lines[index]);
-            }
-
-            if (note.IsEcho && context.HasUndo)
-            {
-                // A click anywhere on the header's note about the last action undoes that action.
-                _undoStart = 0;
-            }
+            WriteMessage(message, index, line);
         }
         else if (index > 0)
         {
@@ -101,10 +90,6 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         else if (app.Pane.FilterProblem.Length > 0)
         {
             line.Add(' ').Add(Tone.Failed, app.Pane.FilterProblem);
-        }
-        else if (context.LastAction is { } echo)
-        {
-            WriteLastAction(echo, line);
         }
 
         return true;
@@ -127,11 +112,6 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         }
     }
 
-    /// <summary>A notification that only repeats the last action's result needs lines of its own
-    /// only if that does not fit.</summary>
-    private static bool NeedsOwnLine(Toast note, int room) =>
-        !note.IsEcho || TextColumns.Of(note.Text) > room - 2;
-
     private void WriteKey(string key, string word, Action click, TextLine line)
     {
         var gap = _keys.Count == 0 ? " " : "  ";
@@ -139,13 +119,26 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         _keys.Add((line.Columns + 1, click));
     }
 
-    private void WriteLastAction(LastAction echo, TextLine line)
+    private void WriteMessage(StatusMessage message, int index, TextLine line)
     {
-        line.Add(echo.IsRefused ? Tone.Failed : Tone.Text, $" {echo.Effect}");
+        var lines = ToneDrawing.Wrap(message.Text, line.Room - 2);
+        if (index >= lines.Count)
+        {
+            return;
+        }
 
-        // The key bar has the key, too, so this hint gives way to the effect.
-        var undo = $" · {echo.Undo}";
-        if (echo.Undo.Length > 0 && line.Columns + TextColumns.Of(undo) <= line.Room)
+        line.Add(' ').Add(message.Tone, lines[index]);
+        var isUndoable = message.Action is { } action && !app.Context.IsReadOnly
+            && app.Context.View?.NextUndo?.Sequence == action;
+
+        // The key bar has the key, too, so this hint gives way to the answer.
+        var undo = $" · press {app.KeyOf(GlobalKeys.Undo)} to undo";
+        if (isUndoable && lines.Count > 1)
+        {
+            // A click anywhere on such an answer undoes its action.
+            _undoStart = 0;
+        }
+        else if (isUndoable && line.Columns + TextColumns.Of(undo) <= line.Room)
         {
             _undoStart = line.Columns;
             line.Add(Tone.Key, undo);

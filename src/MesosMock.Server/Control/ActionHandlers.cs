@@ -30,10 +30,12 @@ internal sealed class ActionHandlers(EndpointServices services)
             return refusal;
         }
 
+        // An older mock would refuse a member of the body, but ignores the query.
+        var isTyped = context.Request.Query["typed"] != "false";
         var kept = isReset ? await DescribeExpectSetAsync() : null;
 
         // Reply only after the action has run, so that the client's next request sees its effect.
-        var reply = await RunAsync(line);
+        var reply = isTyped ? await RunAsync(line) : await RunForKeyAsync(line);
         var replaces = reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true };
         if (replaces)
         {
@@ -55,8 +57,8 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         return kept is not null && reply.Content is ReplyContent.Action { Result: var result }
-            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, json))
-            : AnswerOf(reply);
+            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, isTyped, json))
+            : AnswerOf(reply, isTyped);
     }
 
     /// <summary>Runs an action line that is not forbidden.</summary>
@@ -79,15 +81,13 @@ internal sealed class ActionHandlers(EndpointServices services)
         return reply;
     }
 
-    public static ControlAnswer AnswerOf(CallReply reply)
+    public static ControlAnswer AnswerOf(CallReply reply, bool isTyped = true)
     {
         return reply.Content switch
         {
             ReplyContent.Action { Result: var result } =>
-                ControlAnswer.Create(json => Write(result, json), reply.Status),
-            ReplyContent.Refusal { Reason: var refusal } =>
-                ControlAnswer.Refuse(
-                    refusal.Status, refusal.Message, refusal.Nearest, refusal.ShownMessage),
+                ControlAnswer.Create(json => Write(result, isTyped, json), reply.Status),
+            ReplyContent.Refusal { Reason: var refusal } => ControlAnswer.Refuse(refusal, isTyped),
             _ => ControlAnswer.Refuse(reply.Status, reply.Body),
         };
     }
@@ -106,10 +106,10 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
-        var (reasons, forecasts, shownForecasts) = await services.Loop.ReadAsync(cluster => (
+        var (reasons, forecasts, titles) = await services.Loop.ReadAsync(cluster => (
             cluster.FindRefusals(given),
-            cluster.Forecast(given, ActionWords.Recorded),
-            cluster.Forecast(given, ActionWords.Shown)));
+            cluster.Forecast(given),
+            cluster.Simulator.Actions.Title(given)));
         var refusals = given
             .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)
             .ToList();
@@ -117,10 +117,25 @@ internal sealed class ActionHandlers(EndpointServices services)
         {
             json.WriteStrings("reasons", refusals.Select(refusal => refusal?.Message));
             WriteStatuses(refusals, json);
-            json.WriteStrings("forecasts", forecasts);
-            json.WriteStrings("shown_reasons", refusals.Select(refusal => refusal?.ShownMessage));
-            json.WriteStrings("shown_forecasts", shownForecasts);
+            json.WriteStrings("forecasts", forecasts.Select(forecast => forecast?.Text));
+            json.WriteStrings("shown_reasons", SentenceText.Of(refusals));
+            json.WriteStrings("shown_remedies", refusals.Select(ControlAnswer.RemedyOf));
+            json.WriteStrings("shown_forecasts", SentenceText.Of(forecasts));
+            json.WriteStrings("shown_titles", titles);
+            json.WriteStrings("shown_warnings", given.Select(FindWarning));
         });
+    }
+
+    private static string? FindWarning(string line) =>
+        ActionCatalogue.Read(line, out _) is { Danger: Danger.Final } action
+            ? ActionText.WarnOf(action, undoKey: "Undo")
+            : null;
+
+    private async Task<CallReply> RunForKeyAsync(string line)
+    {
+        var (chosen, refusal) =
+            await services.Loop.ReadAsync(cluster => KeyActions.Choose(line, cluster.Simulator));
+        return refusal ?? await RunAsync(chosen);
     }
 
     private ValueTask<string?> DescribeExpectSetAsync() => services.Loop.ReadAsync(cluster =>
@@ -193,7 +208,7 @@ internal sealed class ActionHandlers(EndpointServices services)
         return null;
     }
 
-    private static void Write(ActionResult result, Utf8JsonWriter json)
+    private static void Write(ActionResult result, bool isTyped, Utf8JsonWriter json)
     {
         json.WriteNumber("seq"u8, result.Sequence);
         json.WriteString("action"u8, result.Line);
@@ -215,7 +230,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             json.WriteString("warning"u8, warning);
         }
 
-        json.WriteString("shown_effect"u8, result.ShownEffect);
+        json.WriteString("shown_effect"u8, ActionText.AnswerOf(result, isTyped));
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)

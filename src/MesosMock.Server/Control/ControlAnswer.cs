@@ -23,20 +23,28 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
     }
 
     public static ControlAnswer Refuse(
-        int status, string error, IReadOnlyList<string>? nearest = null, string? shown = null)
+        int status, string error, IReadOnlyList<string>? nearest = null) =>
+        Create(json => WriteError(error, nearest ?? [], json), status);
+
+    /// <summary>The cluster's refusal of an action, also in the words of the screen.</summary>
+    public static ControlAnswer Refuse(ActionRefusal refusal, bool isTyped)
     {
-        return Create(WriteMembers, status);
+        return Create(WriteMembers, refusal.Status);
 
         void WriteMembers(Utf8JsonWriter json)
         {
-            json.WriteString("error"u8, error);
-            json.WriteStrings("nearest", nearest ?? []);
-            if (shown is not null)
+            WriteError(refusal.Message, refusal.Nearest, json);
+            json.WriteString("shown_error"u8, SentenceText.Of(refusal, isTyped));
+            if (RemedyOf(refusal) is { } remedy)
             {
-                json.WriteString("shown_error"u8, shown);
+                json.WriteString("shown_remedy"u8, remedy);
             }
         }
     }
+
+    /// <summary>The name of what helps after a refusal; null for nothing.</summary>
+    public static string? RemedyOf(ActionRefusal? refusal) =>
+        refusal?.Sentence.Remedy is { } remedy and not Remedy.None ? $"{remedy}" : null;
 
     public static ControlAnswer BadRequest(string error, IReadOnlyList<string>? nearest = null) =>
         Refuse(StatusCodes.Status400BadRequest, error, nearest);
@@ -46,5 +54,11 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
         // Browsers must not guess another type, which could let pages of other origins read this.
         context.Response.Headers.XContentTypeOptions = "nosniff";
         return PlainResponse.SendAsync(context, Status, MediaType.Json, Body);
+    }
+
+    private static void WriteError(string error, IReadOnlyList<string> nearest, Utf8JsonWriter json)
+    {
+        json.WriteString("error"u8, error);
+        json.WriteStrings("nearest", nearest);
     }
 }

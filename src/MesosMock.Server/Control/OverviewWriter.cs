@@ -67,6 +67,7 @@ internal sealed class OverviewWriter(
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);
         var faults = view.Faults.Where(fault => !IsOver(fault)).ToArray();
         WriteList("faults", faults.Take(RowsMax), faults.Length, state.Write);
+        WriteList("active", view.ActiveChanges.Take(RowsMax), view.ActiveChanges.Count, Write);
         var findings = view.Lint.Findings;
         WriteList("findings", findings.Take(FindingsMax), findings.Count, Write);
         WriteList(
@@ -85,7 +86,7 @@ internal sealed class OverviewWriter(
     private static bool IsReachable(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
 
     private static bool IsRemoved(AgentView agent) =>
-        agent.Status is AgentStatus.Gone or AgentStatus.Removed;
+        agent.Status == AgentStatus.Gone || agent.HasLeft;
 
     /// <summary>Leaves out the routine entries of a healthy cluster, which would hide the
     /// rest.</summary>
@@ -107,8 +108,13 @@ internal sealed class OverviewWriter(
 
     /// <summary>Leaves out the word UPDATE, since the task's state shows that it is one.
     /// </summary>
-    private static string TextOf(in JournalEntry entry) =>
-        entry.EventType is EventType.Update ? JournalTexts.OfUpdate(entry) : entry.Text;
+    private static string TextOf(in JournalEntry entry) => entry switch
+    {
+        { EventType: EventType.Update } => JournalTexts.OfUpdate(entry),
+        { Content: ActionSummary { ScreenText: { } text } action } =>
+            action.IsRefusal ? $"refused: {text}" : text,
+        _ => entry.Text,
+    };
 
     /// <summary>Shortens a text, since frameworks choose names of any length.</summary>
     private static string Clip(string text) => TextLengths.Clip(text, CharactersMax);
@@ -204,6 +210,15 @@ internal sealed class OverviewWriter(
             json.WriteBoolean("unknown"u8, view.IsUnknown(task));
             json.WriteString("launched"u8, JournalJson.TimeOf(task.LaunchedAt));
         });
+    }
+
+    private void Write(ActiveChange change)
+    {
+        json.WriteString("text"u8, Clip(change.Text));
+        json.WriteString("note"u8, change.Note);
+        json.WriteString(
+            "left"u8, change.Until is { } end ? SpanText.Countdown(end - view.Now) : null);
+        json.WriteString("end_action"u8, change.EndLine);
     }
 
     private void WriteTimeline(Timeline? timeline)

@@ -1,8 +1,8 @@
 namespace MesosMock.Server.Loop;
 
-/// <summary>Gives the terminal console in this process access to the cluster loop.</summary>
+/// <summary>Gives a console in this process access to the cluster loop.</summary>
 internal sealed class ClusterConsole(ClusterLoop loop)
-    : IClusterConsole, ITaskOutputs, IOfferDescriptions
+    : IClusterConsole, IScreenActions, ITaskOutputs, IOfferDescriptions
 {
     private readonly Lock _lock = new();
     private Task _lastPost = Task.CompletedTask;
@@ -16,21 +16,37 @@ internal sealed class ClusterConsole(ClusterLoop loop)
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Read(cluster => cluster.Check(lines, ActionWords.Shown), take);
+        FindRefusals(lines, refusals => take([.. refusals.Select(refusal => refusal?.Message)]));
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Read(cluster => cluster.Forecast(lines, ActionWords.Shown), take);
+        Forecast(lines, forecasts => take([.. forecasts.Select(forecast => forecast?.Text)]));
 
-    public void Read<T>(Func<Cluster, T> read, Action<T> take) =>
-        Post(() => loop.ReadAsync(read), take);
+    public void FindRefusals(
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.FindRefusals(lines)), take);
+
+    public void Forecast(
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines)), take);
 
     public void Act(string line, Action<CallReply> take) => Apply(new Command.Act(line), take);
+
+    public void ActForKey(string line, Action<CallReply> take) =>
+        Post(() => ActForKeyAsync(line), take);
 
     public void Apply(Command command, Action<CallReply> take) =>
         Post(() => loop.PostAsync(command), take);
 
     public void ReadOutput(TaskView task, Action<TaskOutput?> take) =>
         Post(() => ReadOutputAsync(task), take);
+
+    private async ValueTask<CallReply> ActForKeyAsync(string line)
+    {
+        var (chosen, refusal) = await loop
+            .ReadAsync(cluster => KeyActions.Choose(line, cluster.Simulator))
+            .ConfigureAwait(false);
+        return refusal ?? await loop.PostAsync(new Command.Act(chosen)).ConfigureAwait(false);
+    }
 
     private async ValueTask<TaskOutput?> ReadOutputAsync(TaskView task) =>
         await TaskOutputs.ReadAsync(loop, task.FrameworkId.Value, task.Id.Value)
@@ -55,19 +71,4 @@ internal sealed class ClusterConsole(ClusterLoop loop)
         var result = await post().ConfigureAwait(false);
         onResult(result);
     }
-}
-
-/// <summary>The same access for other programs, which rely on the released words of refusals and
-/// forecasts.</summary>
-internal sealed class ProgramConsole(ClusterConsole console) : IClusterConsole
-{
-    public void TakeView(Action<ClusterView> take) => console.TakeView(take);
-
-    public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        console.Read(cluster => cluster.Check(lines, ActionWords.Recorded), take);
-
-    public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        console.Read(cluster => cluster.Forecast(lines, ActionWords.Recorded), take);
-
-    public void Act(string line, Action<CallReply> take) => console.Act(line, take);
 }

@@ -1,6 +1,6 @@
 // The buttons that break the cluster. Each sends a line of the action language.
 
-const REFUSAL_MS = 15_000;
+const RESULT_MS = 15_000;
 const RESET = "cluster reset";
 
 // A button is its label, its line and its look. @ stands for the target.
@@ -78,7 +78,7 @@ function press({ kind, random, none }, line) {
   const noTargetText = target === random ? none : undefined;
 
   // With a function as the replacement, a $ in the target has no special meaning.
-  return act(line.replace("@", () => target), warning, noTargetText);
+  return act(line.replace("@", () => target), { warning, noTargetText });
 }
 
 function buildGroup(group) {
@@ -141,20 +141,21 @@ async function loadCatalogue() {
 /**
  * Runs a line, one at a time, and shows its result. Resolves to whether it was run.
  * `noTargetText` replaces the mock's message if the line's selector matches nothing.
+ * Only a line that `isTyped` is shown, and runs exactly as it is.
  */
-async function act(line, warning = "", noTargetText = undefined) {
+async function act(line, request = {}) {
   if (whyOff() || isActing) return false;
   isActing = true;
   try {
-    if (!await mayRun(line, warning, noTargetText)) return false;
-    const { status, body, error } = await call("actions", { action: line });
+    if (!await mayRun(line, request)) return false;
+    const route = request.isTyped ? "actions" : "actions?typed=false";
+    const { status, body, error } = await call(route, { action: line });
     if (body) {
-      showResult("good", body.action, `Done: ${body.shown_effect ?? body.effect}`);
+      showResult("good", line, request, `Done: ${body.shown_effect ?? body.effect}`);
     } else if (status === 0) {
-      showResult("warn", line, `${error} The action may have run.`);
+      showResult("warn", line, request, `${error} The action may have run.`);
     } else {
-      const hasNoTarget = status === 404;
-      showRefusal(line, error, hasNoTarget ? noTargetText : undefined);
+      showRefusal(line, request, error, status);
     }
 
     refresh();
@@ -165,7 +166,8 @@ async function act(line, warning = "", noTargetText = undefined) {
 }
 
 /** Asks first if the action is final or a reset, or if the catalogue of actions is missing. */
-async function mayRun(line, warning, noTargetText) {
+async function mayRun(line, request) {
+  const { warning, isTyped } = request;
   const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
   const action = catalogue.find(entry => words.startsWith(`${entry.name} `));
   const isFinal = action?.danger === "final" || action?.name === RESET;
@@ -174,19 +176,19 @@ async function mayRun(line, warning, noTargetText) {
   const { body, error } = await call("check", { lines: [line] });
   const refusal = error ?? (body.shown_reasons ?? body.reasons)[0];
   if (refusal) {
-    const hasNoTarget = body?.statuses[0] === 404;
-    showRefusal(line, refusal, hasNoTarget ? noTargetText : undefined);
+    showRefusal(line, request, refusal, body?.statuses[0]);
     return false;
   }
 
   const [shown] = body.shown_forecasts ?? body.forecasts;
   const forecast = shown ? `This ${shown}.` : action?.help;
-  return ask(line, [warning, forecast].filter(Boolean).join(" "));
+  const title = isTyped ? line : body.shown_titles?.[0] ?? line;
+  return ask(title, [warning, forecast, body.shown_warnings?.[0]].filter(Boolean).join(" "));
 }
 
-function ask(line, text) {
+function ask(title, text) {
   const dialog = byId("ask");
-  setText(byId("ask-line"), shorten(line));
+  setText(byId("ask-line"), shorten(title));
   setText(byId("ask-text"), shorten(text));
   dialog.returnValue = "";
   dialog.showModal();
@@ -195,15 +197,12 @@ function ask(line, text) {
   });
 }
 
-/** A refusal disappears after a while, because the cluster's state changes. */
-function showRefusal(line, reason, friendlyText) {
-  if (friendlyText) {
-    showResult("warn", "", friendlyText);
+function showRefusal(line, request, reason, status) {
+  if (status === 404 && request.noTargetText) {
+    showResult("warn", line, request, request.noTargetText);
   } else {
-    showResult("bad", line, `Refused: ${reason}`);
+    showResult("bad", line, request, `Refused: ${reason}`);
   }
-
-  resultTimer = setTimeout(clearResult, REFUSAL_MS);
 }
 
 function clearResult() {
@@ -219,11 +218,13 @@ function forgetActions() {
   if (shownLine !== RESET) clearResult();
 }
 
-function showResult(tone, line, text) {
+/** A result disappears after a while, because the cluster's state changes. */
+function showResult(tone, line, { isTyped }, text) {
   clearTimeout(resultTimer);
+  resultTimer = setTimeout(clearResult, RESULT_MS);
   shownLine = line;
   setClass(byId("result"), tone);
-  setText(byId("result-line"), shorten(line));
+  setText(byId("result-line"), isTyped ? shorten(line) : "");
   setText(byId("result-text"), shorten(text));
 }
 
@@ -237,7 +238,7 @@ function buildChaos() {
     const line = field.value.trim();
     if (!line) return;
 
-    const hasRun = await act(line);
+    const hasRun = await act(line, { isTyped: true });
     if (hasRun && field.value.trim() === line) field.value = "";
   };
 }

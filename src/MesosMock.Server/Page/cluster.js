@@ -355,42 +355,21 @@ function findingRow() {
   }];
 }
 
-/** Ratios above 0 and held messages break things as rules do, so they stand beside them. */
-function showFaults({ faults, ratios, counts }) {
-  const rules = faults.items.map(rule => ({
-    name: `${rule.number}. ${rule.fault}`,
-    state: rule.state,
-    note: [
-      rule.target && shorten(rule.target),
-      `fired ${counted(rule.fired, "time")}`,
-      rule.heals_at && `until ${timeOf(rule.heals_at)}`,
-    ].filter(Boolean).join(", "),
-    healLine: `fault heal ${rule.number}`,
-  }));
-  const activeRatios = Object.entries(ratios).filter(([, share]) => share > 0);
-  const others = activeRatios.map(([name, share]) => ({
-    name, state: "armed", note: `ratio ${share}`, healLine: `ratio set ${name}=0`,
-  }));
-  if (counts.held_messages > 0) {
-    others.push({ name: "messages", state: "held", note: number(counts.held_messages) });
-  }
-
-  showList(byId("faults"), [...rules, ...others], fault => fault.name, faultRow);
-  showCount("faults", rules.length + others.length, faults.total + others.length, "None armed.");
+/** The same list as in the console. An older mock sends none. */
+function showFaults({ active = { items: [], total: 0 } }) {
+  showList(byId("faults"), active.items, fault => fault.text, faultRow);
+  showCount("faults", active.items.length, active.total, "Nothing is active.");
 }
 
 function faultRow() {
   const name = element("b");
-  const badge = element("span");
   const note = element("span", "hint");
   const heal = element("button", "undo act", "Undo");
-  return [element("li", "", name, badge, note, heal), fault => {
-    setText(name, fault.name);
-    setBadge(badge, toneOf(fault.state), fault.state);
-    setText(note, fault.note);
-    heal.hidden = !fault.healLine;
-    heal.setAttribute("aria-label", `Undo ${fault.name}`);
-    heal.onclick = () => act(fault.healLine);
+  return [element("li", "", name, note, heal), fault => {
+    setText(name, fault.text);
+    setText(note, [fault.note, fault.left && `${fault.left} left`].filter(Boolean).join(", "));
+    heal.setAttribute("aria-label", `Undo ${fault.text}`);
+    heal.onclick = () => act(fault.end_action);
   }];
 }
 

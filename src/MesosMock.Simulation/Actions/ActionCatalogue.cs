@@ -123,13 +123,6 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     /// catalogue must set it.</summary>
     internal ActionRole Role { get; init; }
 
-    /// <summary><see cref="WhyNoUndo"/> in the screen's words.</summary>
-    internal string? ShownWhyNoUndo
-    {
-        get => field ?? WhyNoUndo;
-        init;
-    }
-
     /// <summary>Whether the action can take all tasks of its agents at once.</summary>
     internal bool FailsAgents
     {
@@ -141,15 +134,9 @@ public sealed record ActionInfo(string Name, string Title, string Help)
     internal bool HasStory => Role is ActionRole.Failure or ActionRole.AgentFailure
         or ActionRole.Repair or ActionRole.Adjustment or ActionRole.HeldMessage;
 
-    /// <summary>
-    /// Writes the start of a story's title, given the targets in words; null for the verb followed
-    /// by the targets.
-    /// </summary>
-    internal Func<string, ParsedAction, string>? StoryTitle { get; init; }
-
     /// <summary>Says which parameter of a line has no effect beside the others, before the action
     /// runs; null for none.</summary>
-    internal Func<ActionContext, string?> DescribeIgnored { get; init; } = _ => null;
+    internal Func<ActionContext, ActionSentence?> DescribeIgnored { get; init; } = _ => null;
 
     /// <summary>Whether the cluster stays changed, so that later stories depend on it.</summary>
     internal bool IsPermanent { get; init; }
@@ -174,10 +161,6 @@ public sealed record ActionInfo(string Name, string Title, string Help)
 
     /// <summary>Whether the chaos menu lists the action under "more".</summary>
     internal bool IsRare { get; init; }
-
-    /// <summary>Builds the warning about what undo cannot repair, given the keyboard key for undo;
-    /// null for the usual warning.</summary>
-    internal Func<string, string>? UndoWarning { get; init; }
 
     /// <summary>Whether the console's menu lists the action. If false, only the control API still
     /// lists its shortcut key.</summary>
@@ -231,7 +214,7 @@ internal abstract class ClusterAction
     /// What the action would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>;
     /// null if that is uncertain, or it would be refused. Changes nothing and makes no random draw.
     /// </summary>
-    public virtual string? ForecastOf(ActionContext context, ActionWords words) => null;
+    public virtual ActionSentence? ForecastOf(ActionContext context) => null;
 
     public static ActionParameter Required(string name, ParameterType type, string help) =>
         new(name, type, help) { IsPositional = true, IsRequired = true };
@@ -243,162 +226,14 @@ internal sealed class PlainAction(ActionInfo info) : ClusterAction
     public override ActionInfo Info => info;
 
     /// <summary>Why the action is not possible now; null if it is.</summary>
-    public Func<ActionContext, string?> Refuse { get; init; } = _ => null;
+    public Func<ActionContext, ActionSentence?> Refuse { get; init; } = _ => null;
 
     public required Func<ActionContext, ActionOutcome> Act { get; init; }
 
     public override ActionRefusal? WhyNot(ActionContext context) =>
-        ActionRefusal.FromReason(words => Refuse(context.With(words)));
+        ActionRefusal.FromReason(Refuse(context));
 
     public override ActionOutcome Run(ActionContext context) => Act(context);
-}
-
-/// <summary>
-/// An action on selected targets. Targets to which it does not apply now are left out; if none is
-/// left, it is refused with the reason of the first.
-/// </summary>
-internal abstract class TargetedAction<T>(
-    ActionInfo info, Func<T, string> idOf, Func<T, string> nameOf) : ClusterAction
-    where T : class
-{
-    public sealed override ActionInfo Info => info;
-
-    /// <summary>Why the action does not apply to a target now; null if it does.</summary>
-    public Func<T, ActionContext, string?> Refuse { get; init; } = (_, _) => null;
-
-    /// <summary>
-    /// What the action would do to its targets, such as <c>restarts S2: 4 tasks run on</c>; null if
-    /// that is uncertain.
-    /// </summary>
-    public Func<IReadOnlyList<T>, ActionContext, string?> Forecast { get; init; } = (_, _) => null;
-
-    /// <summary>
-    /// What the action does, in words that follow the targets, such as <c>killed; 2 tasks
-    /// affected</c>. Called before it acts.
-    /// </summary>
-    public Func<IReadOnlyList<T>, ActionContext, string> Describe { get; init; } = (_, _) => "";
-
-    /// <summary>Whether the action would leave a target as it is, and is accepted all the same.
-    /// </summary>
-    public Func<T, ActionContext, bool> LeavesAsItIs { get; init; } = (_, _) => false;
-
-    public Action<T, ActionContext> Act { get; init; } = (_, _) => { };
-
-    /// <summary>
-    /// Acts on all targets at once, and returns what it did. If set, it replaces
-    /// <see cref="Describe"/> and <see cref="Act"/>.
-    /// </summary>
-    public Func<IReadOnlyList<T>, ActionContext, string>? ActOnAll { get; init; }
-
-    /// <summary>Whether the action undoes its targets' failures. The screen has other words for
-    /// that than the effect, so <see cref="ActOnAll"/> returns only the remarks after them.
-    /// </summary>
-    public bool Heals { get; init; }
-
-    /// <summary>The action that undoes this action for the same targets; null for none.</summary>
-    public Func<ActionContext, string?> UndoneBy { get; init; } = _ => null;
-
-    private TargetKind Kind => Info.Targets!.Value; // it has targets
-
-    /// <summary>A target's stable name for random selection. Ids of offers and frameworks would not
-    /// do, since they depend on the order of calls.</summary>
-    private string DrawKeyOf(T target) => target switch
-    {
-        Offer offer => $"{offer.Agent.Index} {offer.Framework.Info.Name}",
-        Framework framework => framework.Info.Name,
-        ClusterTask task => task.DrawKey,
-        _ => idOf(target),
-    };
-
-    public sealed override ActionOutcome Run(ActionContext context)
-    {
-        var found = context.FindTargets<T>(Kind).Found;
-        var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
-        var targets = context.Pick(eligible, DrawKeyOf);
-        var facts = CollectFacts(targets) with
-        {
-            ChangesNothing = targets.All(target => LeavesAsItIs(target, context)),
-        };
-        var isPicked = targets.Count < eligible.Length || context.Line.Mode.Count is not null;
-        var mayFailTogether = Info.FailsAgents || context.Line.EndsTasks;
-        if (isPicked || mayFailTogether || context.Line.Selectors.All(one => one.IsExact))
-        {
-            facts = Identify(facts, targets, context);
-        }
-
-        var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
-        var shown = Counts.Of(targets, ShownNameOf, SelectorParser.WordOf(Kind));
-        var effect = ActOnAll is null ? ActOnEach(targets, context) : ActOnAll(targets, context);
-        var skipped = found.Count - eligible.Length;
-        if (skipped > 0)
-        {
-            effect += $"; {skipped} left out";
-        }
-
-        return ActionOutcome.Done(Heals ? $"{subject} healed{effect}" : $"{subject} {effect}") with
-        {
-            ShownEffect = Heals ? $"{shown}: failures undone{effect}" : $"{shown} {effect}",
-            IsShownBriefly = Heals,
-            Facts = facts,
-            Touched = [.. targets.Select(target => new TouchedTarget(Kind, idOf(target)))],
-            UndoAction = UndoneBy(context) is { } undo
-                ? $"{undo} {SelectorWriter.Write(Kind, targets.Select(SelectorNameOf))}"
-                : null,
-        };
-    }
-
-    public sealed override ActionRefusal? WhyNot(ActionContext context)
-    {
-        var (found, refusal) = context.FindTargets<T>(Kind);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var appliesToAny = found.Any(target => Refuse(target, context) is null);
-        return appliesToAny
-            ? null
-            : ActionRefusal.FromReason(words => Refuse(found[0], context.With(words)));
-    }
-
-    public sealed override string? ForecastOf(ActionContext context, ActionWords words)
-    {
-        var found = context.FindTargets<T>(Kind).Found;
-        var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
-        var areTargetsCertain = eligible.Length > 0 && context.Line.Mode.TakesAll(eligible.Length);
-        return areTargetsCertain && CanForecast(eligible)
-            ? Forecast(eligible, context.With(words))
-            : null;
-    }
-
-    /// <summary>Collects the facts about the targets, before the action changes them.</summary>
-    protected virtual ActionFacts CollectFacts(IReadOnlyList<T> targets) => ActionFacts.None;
-
-    /// <inheritdoc cref="ActionFacts.WithTargets"/>
-    protected virtual ActionFacts Identify(
-        ActionFacts facts, IReadOnlyList<T> targets, ActionContext context) =>
-        facts.WithTargets(targets, context.Simulator);
-
-    /// <summary>The name that screens have for this target.</summary>
-    protected virtual string ShownNameOf(T target) => nameOf(target);
-
-    /// <summary>The name that selects this target in an action line.</summary>
-    protected virtual string SelectorNameOf(T target) => nameOf(target);
-
-    /// <summary>Whether there are few enough targets to predict the action's effect
-    /// quickly.</summary>
-    protected virtual bool CanForecast(IReadOnlyList<T> targets) => true;
-
-    private string ActOnEach(IReadOnlyList<T> targets, ActionContext context)
-    {
-        var effect = Describe(targets, context);
-        foreach (var target in targets)
-        {
-            Act(target, context);
-        }
-
-        return effect;
-    }
 }
 
 /// <summary>How dangerous an action is. Only a console asks for a confirmation.</summary>

@@ -137,7 +137,8 @@ internal static class ParameterValues
         }
 
         var explanation = type.Explain($"\"{text}\" is not allowed", text);
-        return ActionRefusal.Bad($"{parameter.Name}: {explanation}", type.Nearest(text));
+        var reason = ActionSentence.OfField(parameter.Name, $": {explanation}");
+        return ActionRefusal.Invalid(reason, type.Nearest(text));
     }
 
     /// <summary>Parses the numeric value of a parameter of type number, rate or factor.</summary>

@@ -265,8 +265,10 @@ internal sealed class ActionLineParser(
         {
             if (parameter.IsRequired)
             {
-                return ActionRefusal.Bad($"{Info.Name} needs {parameter.Name.ToUpperInvariant()}; "
-                    + $"usage: {ActionNames.UsageOf(Info)}");
+                var message = $"{Info.Name} needs {parameter.Name.ToUpperInvariant()}; "
+                    + $"usage: {ActionNames.UsageOf(Info)}";
+                return ActionRefusal.Bad(message)
+                    .With(new SentenceFacts.EmptyField(parameter.Name));
             }
 
             if (parameter.Default is { } value)
@@ -450,10 +452,6 @@ internal sealed record ParsedAction(
     /// <summary>Whether the line ends the tasks that happen to run on certain agents.</summary>
     public bool EndsTasksOfAgents => EndsTasks && Selectors.Any(selector =>
         selector.Kind == TargetKind.Agent || selector.Fields.Any(one => IsOfAgent(one.Field)));
-
-    /// <summary>Whether screens leave out the number of the line's fault rule. Only a user who
-    /// has typed a whole rule may want to type its number next.</summary>
-    public bool HidesRuleNumber => Action is FaultShortcut or FaultAction;
 
     private static bool IsOfAgent(TargetField field) =>
         field is TargetField.Agent or TargetField.Host or TargetField.Rack or TargetField.Attribute;

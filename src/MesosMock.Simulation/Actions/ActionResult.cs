@@ -23,13 +23,16 @@ public sealed record ActionResult(
     /// of the effect, of which record files have a digest.</summary>
     internal string? Warning { get; init; }
 
-    /// <summary>The effect in the screen's words. The effect itself keeps its released words, since
-    /// record files have a digest of it.</summary>
-    internal string ShownEffect
+    /// <summary>The answer on a screen. The effect keeps its released words, since record files
+    /// have a digest of it.</summary>
+    internal string Answer
     {
         get => field ?? Effect;
         init;
     }
+
+    /// <summary>The title of the action's story.</summary>
+    internal string Title { get; init; } = "";
 }
 
 /// <summary>The outcome of an action: it was done, or it was refused.</summary>
@@ -42,17 +45,6 @@ internal sealed record ActionOutcome
     /// <inheritdoc cref="ActionResult.Warning"/>
     public string? Warning { get; init; }
 
-    /// <inheritdoc cref="ActionResult.ShownEffect"/>
-    public string ShownEffect
-    {
-        get => field ?? Effect;
-        init;
-    }
-
-    /// <summary>Whether the shown effect only sums up. Then it gets no remarks, and an undo does
-    /// not repeat it after its own title.</summary>
-    public bool IsShownBriefly { get; init; }
-
     public ActionFacts Facts { get; init; } = ActionFacts.None;
 
     public IReadOnlyList<TouchedTarget> Touched { get; init; } = [];
@@ -64,28 +56,19 @@ internal sealed record ActionOutcome
     /// action can tell.</summary>
     public Func<bool>? IsInEffect { get; init; }
 
+    /// <summary>What the action has switched on; nothing if it has only ended something.</summary>
+    public ActionEffect[] Effects { get; init; } = [];
+
     /// <summary>Whether the action can be undone; as in the catalogue unless set.</summary>
     public UndoKind Undo { get; init; }
 
     public static ActionOutcome Done(string effect) => new() { Effect = effect };
-
-    public static ActionOutcome Done(Func<ActionWords, string> describe) => new()
-    {
-        Effect = describe(ActionWords.Recorded),
-        ShownEffect = describe(ActionWords.Shown),
-    };
 
     public static ActionOutcome Unchanged(string effect) =>
         Done(effect) with { Facts = new() { ChangesNothing = true } };
 
     public static implicit operator ActionOutcome(ActionRefusal refusal) =>
         new() { Refusal = refusal };
-
-    public ActionOutcome WithRemark(string remark) => this with
-    {
-        Effect = $"{Effect}; {remark}",
-        ShownEffect = IsShownBriefly ? ShownEffect : $"{ShownEffect}; {remark}",
-    };
 }
 
 /// <summary>A target of an action.</summary>

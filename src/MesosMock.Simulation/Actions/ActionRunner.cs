@@ -11,6 +11,9 @@ internal sealed class ActionRunner(Simulator simulator)
 
     public ActionHistory History { get; } = new();
 
+    public static CallReply Refuse(ActionRefusal refusal) =>
+        new(refusal.Status, refusal.Message, new ReplyContent.Refusal(refusal));
+
     /// <summary>Runs an action line, or returns why it is refused.</summary>
     public CallReply Act(string line)
     {
@@ -29,11 +32,15 @@ internal sealed class ActionRunner(Simulator simulator)
             : ActionFormatter.Of(parsed);
         simulator.Observers.OnAction(parsed.Action.Info);
         var sequence = simulator.Journal.Act(line);
-        var outcome = Execute(parsed, sequence, parsed.HidesRuleNumber);
+        var details = new ActionDetails { Clock = simulator.Clock };
+        History.NoteEndedEffects();
+        var outcome = Execute(parsed, sequence, details, undone: null);
         if (outcome.Refusal is { } refusal)
         {
-            simulator.Note(
-                new ActionSummary(line, refusal.Message, IsRefusal: true, ActionFacts.None));
+            simulator.Note(new ActionSummary(line, refusal.Message, true, ActionFacts.None)
+            {
+                ScreenText = SentenceText.Of(refusal),
+            });
             simulator.Observers.OnActionEnded(parsed, result: null);
             return Refuse(refusal);
         }
@@ -43,22 +50,23 @@ internal sealed class ActionRunner(Simulator simulator)
         {
             Facts = outcome.Facts,
             Warning = outcome.Warning,
-            ShownEffect = outcome.ShownEffect,
+            Answer = ActionText.AnswerOf(parsed, details, outcome, simulator.Now),
+            Title = ActionText.TitleOf(parsed, details),
         };
         if (parsed.Action.Info is { IsQuestion: false, Role: not ActionRole.Expectation })
         {
-            History.Add(new PastAction(parsed.Action.Info, result)
+            History.Add(new PastAction(parsed.Action.Info, result, outcome.Effects)
             {
+                Details = details,
                 IsInEffect = outcome.IsInEffect,
                 IsDone = parsed.Action is UndoAction,
             });
         }
 
-        // The timeline lists the journal, so it has the recorded words, apart from a task's label.
-        var labelled = parsed.Action is TaskAction ? outcome.ShownEffect : outcome.Effect;
+        History.NoteEndedEffects();
         simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts)
         {
-            LabelledText = result.Facts.Tasks is [_] ? labelled : null,
+            ScreenText = result.Answer,
         });
         simulator.Observers.OnActionEnded(parsed, result);
         return new CallReply(200, result.Effect, new ReplyContent.Action(result));
@@ -73,14 +81,22 @@ internal sealed class ActionRunner(Simulator simulator)
 
     /// <summary>Predicts what each action line would do now; null where that is
     /// uncertain.</summary>
-    public IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines, ActionWords words) =>
-        Ask(lines, (action, context) => action.ForecastOf(context, words));
+    public IReadOnlyList<ActionSentence?> Forecast(IReadOnlyList<string> lines) =>
+        Ask(lines, static (action, context) => action.ForecastOf(context));
+
+    /// <summary>The title of each line's question; null for an invalid line.</summary>
+    public IReadOnlyList<string?> Title(IReadOnlyList<string> lines) =>
+        Ask(lines, static (_, context) => ActionText.TitleOf(
+            context.Line, new() { Targets = TargetNames.Find(context.Line, context.Simulator) }));
 
     /// <summary>Runs an action line as a part of another action.</summary>
-    public ActionOutcome Run(string line, long sequence, bool hidesRuleNumber = false)
+    /// <param name="line">The line.</param>
+    /// <param name="whole">The context of that other action.</param>
+    /// <param name="undone">The action that the line undoes; null for none.</param>
+    public ActionOutcome Run(string line, ActionContext whole, PastAction? undone = null)
     {
         var refusal = ActionLineParser.Parse(line, out var parsed);
-        return refusal ?? Execute(parsed!, sequence, hidesRuleNumber); // not refused, so parsed
+        return refusal ?? Execute(parsed!, whole.Sequence, whole.Details, undone); // so parsed
     }
 
     private T?[] Ask<T>(IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, T?> ask)
@@ -101,7 +117,8 @@ internal sealed class ActionRunner(Simulator simulator)
         return answers;
     }
 
-    private ActionOutcome Execute(ParsedAction parsed, long sequence, bool hidesRuleNumber)
+    private ActionOutcome Execute(
+        ParsedAction parsed, long sequence, ActionDetails details, PastAction? undone)
     {
         // Refused actions do not advance the counter that seeds random draws, since refusals depend
         // on the framework's timing.
@@ -111,7 +128,8 @@ internal sealed class ActionRunner(Simulator simulator)
         var context = new ActionContext(simulator, parsed, sequence, [])
         {
             Occurrence = drawKey,
-            HidesRuleNumber = hidesRuleNumber,
+            Details = details,
+            Undone = undone,
         };
         var ignored = parsed.Action.Info.DescribeIgnored(context);
         var outcome = parsed.Action.WhyNot(context) ?? parsed.Action.Run(context);
@@ -122,16 +140,13 @@ internal sealed class ActionRunner(Simulator simulator)
 
         if (ignored is not null && !simulator.Options.IsOfOlderRecord)
         {
-            outcome = outcome.WithRemark(ignored);
+            outcome = outcome with { Effect = outcome.Effect + context.Remark(ignored) };
         }
 
         _successes[name] = count + 1;
         var needsUndoKind = outcome.UndoAction is not null && outcome.Undo == UndoKind.None;
         return needsUndoKind ? outcome with { Undo = parsed.Action.Info.Undo } : outcome;
     }
-
-    private static CallReply Refuse(ActionRefusal refusal) =>
-        new(refusal.Status, refusal.Message, new ReplyContent.Refusal(refusal));
 }
 
 /// <summary>The context of an action: the simulator, the action's line, and its number.</summary>
@@ -157,23 +172,27 @@ internal sealed class ActionContext(
     /// </summary>
     public long Occurrence { get; init; }
 
-    /// <summary>As <see cref="ParsedAction.HidesRuleNumber"/> of the line that the user has sent,
-    /// of which this one may be a part.</summary>
-    public bool HidesRuleNumber { get; init; }
+    public ActionDetails Details { get; init; } = new();
 
-    /// <summary>The words for a refusal or a forecast.</summary>
-    public ActionWords Words { get; private init; } = ActionWords.Recorded;
+    /// <summary>The action that this line undoes, and whose effects are all that it may end; null
+    /// if the line runs for its own sake.</summary>
+    public PastAction? Undone { get; init; }
 
-    /// <summary>The same context with other words.</summary>
-    public ActionContext With(ActionWords words) => new(simulator, line, sequence, cache)
+    /// <summary>Keeps a remark for the screen, and returns what it adds to the effect.</summary>
+    public string Remark(ActionSentence remark)
     {
-        Occurrence = Occurrence,
-        HidesRuleNumber = HidesRuleNumber,
-        Words = words,
-    };
+        Details.Remarks.Add(remark);
+        return $"; {remark.Text}";
+    }
 
-    /// <summary>Names a fault rule in a shown effect.</summary>
-    public string ShowRule(int number) => HidesRuleNumber ? "fault" : $"fault {number}";
+    /// <summary>Ends only the effect of the undone action on a target.</summary>
+    /// <returns>False if the line has to act as usual.</returns>
+    public bool TryTakeBack(object target)
+    {
+        var end = Undone?.FindEffectOn(target)?.End;
+        end?.Invoke(Details);
+        return end is not null;
+    }
 
     /// <summary>Finds the targets of the line's selectors, or why there are none.</summary>
     public (IReadOnlyList<T> Found, ActionRefusal? Refusal) FindTargets<T>(TargetKind kind)
@@ -186,7 +205,7 @@ internal sealed class ActionContext(
         }
 
         var found = SelectTargets<T>(kind);
-        var missing = found.Count > 0 ? null : NothingFound(kind);
+        var missing = found.Count > 0 ? null : NothingFound(kind).With(DescribeMissing(kind));
         cache.Add(key, (found, missing));
         return (found, missing);
     }
@@ -205,6 +224,17 @@ internal sealed class ActionContext(
 
         var targets = line.Selectors.SelectMany(selector => finder.Find(kind, selector));
         return [.. targets.Distinct().Cast<T>()];
+    }
+
+    private SentenceFacts DescribeMissing(TargetKind kind)
+    {
+        var selector = line.Selectors[0];
+        var unknown = kind == TargetKind.Framework
+            ? simulator.FrameworkTable.Unrecovered.FirstOrDefault(selector.Matches)
+            : null;
+        return unknown is null
+            ? new SentenceFacts.NoTarget(kind, selector)
+            : new SentenceFacts.UnknownFramework(unknown.Info.Name);
     }
 
     private ActionRefusal NothingFound(TargetKind wanted)
@@ -238,65 +268,4 @@ internal sealed class ActionContext(
         var similar = NearestName.FindAll(written, simulator.ActionTargets.NamesOf(kind));
         return [.. similar.Select(name => $"{noun}:{SelectorWriter.Quote(name)}")];
     }
-}
-
-/// <summary>The last actions, so that they can be undone.</summary>
-internal sealed class ActionHistory
-{
-    /// <summary>The most actions that the undo history keeps; older ones are dropped.</summary>
-    public const int EntriesMax = 200;
-
-    private const int BytesMax = 32 << 20;
-
-    // The memory of a target with an id of usual length.
-    private const int TargetBytes = 128;
-
-    private readonly BoundedQueue<PastAction> _actions = new(EntriesMax, BytesMax);
-
-    /// <summary>The actions that may still be undone, the newest first.</summary>
-    public IEnumerable<PastAction> Undoable =>
-        _actions.Reverse().Where(past => past is { IsDone: false, IsSkipped: false });
-
-    /// <summary>The newest action; null before the first one.</summary>
-    public PastAction? Newest { get; private set; }
-
-    /// <summary>The number of all actions, including those that are no longer kept.</summary>
-    public long Total { get; private set; }
-
-    public void Add(PastAction past)
-    {
-        Total++;
-        Newest = past;
-        var result = past.Result;
-        long characters = result.Line.Length + result.Effect.Length;
-        characters += result.UndoAction?.Length ?? 0;
-        _actions.Add(past, (sizeof(char) * characters) + (TargetBytes * result.Touched.Count));
-    }
-
-    /// <summary>The newest action after the given one that is not undone, or null.</summary>
-    public PastAction? FindNewer(long sequence) => _actions.LastOrDefault(
-        past => past.Result.Sequence > sequence && !past.IsDone);
-
-    /// <summary>Finds an action by number; null if there is none.</summary>
-    public PastAction? Find(long sequence) =>
-        _actions.FirstOrDefault(past => past.Result.Sequence == sequence);
-}
-
-/// <summary>A past action, and whether it was undone.</summary>
-/// <param name="info">The action's entry in the catalogue.</param>
-/// <param name="result">The action's result.</param>
-internal sealed class PastAction(ActionInfo info, ActionResult result)
-{
-    public ActionInfo Info => info;
-
-    public ActionResult Result => result;
-
-    /// <summary>Whether the action has an effect left to undo; null if that is unknown.</summary>
-    public Func<bool>? IsInEffect { get; init; }
-
-    /// <summary>Whether the action was undone, or is an undo itself.</summary>
-    public bool IsDone { get; set; }
-
-    /// <summary>Whether undo skips the action, since it cannot be undone.</summary>
-    public bool IsSkipped { get; set; }
 }

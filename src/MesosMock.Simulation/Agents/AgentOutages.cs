@@ -23,10 +23,11 @@ internal sealed class AgentOutages(Simulator simulator)
     /// it.</param>
     public void Kill(Agent agent, TimeSpan detection, bool isExact = false)
     {
+        var earlier = agent.Outage;
         var timer = isExact
             ? LoseAfter(agent, detection, TaskStatusFactory.MissedPings)
             : LoseDisconnected(agent, detection);
-        EndProcess(agent, new(AgentOutageKind.Killed) { Detection = timer });
+        EndProcess(agent, new(AgentOutageKind.Killed) { Detection = timer, Earlier = earlier });
     }
 
     /// <summary>The agent's process ends until somebody starts it again. Its tasks run on.
@@ -85,7 +86,7 @@ internal sealed class AgentOutages(Simulator simulator)
     /// agent comes back.</summary>
     public void FinishRestart(Agent agent)
     {
-        if (!agent.IsStoppedByOutage)
+        if (!agent.IsStoppedByOutage && agent.Outage is not { HasRestarted: true })
         {
             return;
         }
@@ -171,6 +172,36 @@ internal sealed class AgentOutages(Simulator simulator)
         LoseUnreceivedUpdates(task);
     }
 
+    /// <summary>The outage that an agent had when it was killed; null if it had none, or that
+    /// would be over by now.</summary>
+    public AgentOutage? FindEarlier(Agent agent) =>
+        agent.Outage?.Earlier is { } earlier && !(earlier.Return?.Due <= simulator.Now)
+            ? earlier
+            : null;
+
+    /// <summary>Whether an outage still keeps its agent away, also below a later kill.</summary>
+    public bool GoesOn(Agent agent, AgentOutage outage) => agent.IsPresent && !agent.IsReplaced
+        && (ReferenceEquals(agent.Outage, outage) || ReferenceEquals(FindEarlier(agent), outage));
+
+    /// <summary>Ends one outage that <see cref="GoesOn"/>. The agent returns unless it has another.
+    /// </summary>
+    public void TakeBack(Agent agent, AgentOutage outage)
+    {
+        if (agent.Outage is { } kill && !ReferenceEquals(kill, outage))
+        {
+            kill.Earlier = null;
+            agent.Changed();
+        }
+        else if (FindEarlier(agent) is { } earlier)
+        {
+            ResumeEarlier(agent, outage, earlier);
+        }
+        else
+        {
+            simulator.Agents.Return(agent);
+        }
+    }
+
     /// <summary>Ends the agent's outage, and cancels its pending consequences.</summary>
     public void Forget(Agent agent)
     {
@@ -186,6 +217,38 @@ internal sealed class AgentOutages(Simulator simulator)
         if (task.Agent.Outage is { UnreceivedUpdates: { Count: > 0 } unreceived })
         {
             task.Updates?.RemoveAll(status => unreceived.Contains((task, status.Uuid)));
+        }
+    }
+
+    /// <summary>Gives a killed agent the outage back that it had before, with that outage's times.
+    /// </summary>
+    private void ResumeEarlier(Agent agent, AgentOutage kill, AgentOutage earlier)
+    {
+        if (earlier.Kind == AgentOutageKind.Partitioned)
+        {
+            // The agent's process starts, and its executors reconnect. Only the master cannot tell.
+            simulator.TaskChecks.ResumeAll(agent);
+            simulator.Timers.Cancel(kill.RecoveryEnd);
+            earlier.EndedTasks.Clear();
+            earlier.UnreceivedUpdates.Clear();
+            earlier.HasRestarted = true;
+        }
+
+        if (kill.Detection != earlier.Detection)
+        {
+            simulator.Timers.Cancel(kill.Detection);
+            Resume(agent.IsRegistered ? earlier.Detection : null);
+        }
+
+        Resume(earlier.Return);
+        agent.Outage = earlier;
+    }
+
+    private void Resume(Timer? timer)
+    {
+        if (timer is not null)
+        {
+            simulator.Timers.Set(timer, timer.Due > simulator.Now ? timer.Due : simulator.Now);
         }
     }
 
@@ -383,6 +446,13 @@ internal sealed record AgentOutage(AgentOutageKind Kind)
 
     /// <summary>The updates that executors have made since then, except terminal ones.</summary>
     public HashSet<(ClusterTask Task, Bytes? Uuid)> UnreceivedUpdates { get; init; } = [];
+
+    /// <summary>For a kill, the outage that the agent had before; null for none.</summary>
+    public AgentOutage? Earlier { get; set; }
+
+    /// <summary>Whether the agent's process was killed and started again during this partition.
+    /// </summary>
+    public bool HasRestarted { get; set; }
 
     /// <summary>When the agent re-registers by itself; null if it does not.</summary>
     public Instant? ReturnsAt => Return is { IsWaiting: true } timer ? timer.Due : null;

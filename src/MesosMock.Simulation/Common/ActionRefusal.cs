@@ -1,3 +1,5 @@
+using System.Diagnostics.CodeAnalysis;
+
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>Why an action was refused.</summary>
@@ -10,11 +12,11 @@ namespace MesosMock.Simulation.Actions;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
 {
-    /// <summary>The message in the screen's words. It is not public, since the digests in record
-    /// files cover the public members.</summary>
-    internal string ShownMessage
+    /// <summary>The message with what a screen needs to word it. It is not public, since the
+    /// digests in record files cover the public members.</summary>
+    internal ActionSentence Sentence
     {
-        get => field ?? Message;
+        get => field ?? new(Message);
         init;
     }
 
@@ -38,18 +40,17 @@ public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<str
 
     /// <summary>Turns a reason into a refusal that the action is not possible now; null without a
     /// reason.</summary>
-    internal static ActionRefusal? FromReason(string? reason) =>
-        reason is null ? null : Impossible(reason);
+    [return: NotNullIfNotNull(nameof(reason))]
+    internal static ActionRefusal? FromReason(ActionSentence? reason) =>
+        reason is null ? null : Impossible(reason.Text) with { Sentence = reason };
 
-    /// <inheritdoc cref="FromReason(string?)"/>
-    /// <param name="findReason">Called with each set of words, so it must change nothing.</param>
-    internal static ActionRefusal? FromReason(Func<ActionWords, string?> findReason) =>
-        findReason(ActionWords.Recorded) is { } reason
-            ? Impossible(reason) with { ShownMessage = findReason(ActionWords.Shown) ?? reason }
-            : null;
+    /// <summary>Refuses an action because a value in its line is invalid.</summary>
+    internal static ActionRefusal Invalid(
+        ActionSentence reason, IReadOnlyList<string>? nearest = null) =>
+        Bad(reason.Text, nearest) with { Sentence = reason };
 
-    /// <summary>Refuses an action as not possible now, with a sentence around this message.
+    /// <summary>The same refusal, with the facts that screens word in place of its message.
     /// </summary>
-    internal ActionRefusal Within(Func<string, string> surround) =>
-        Impossible(surround(Message)) with { ShownMessage = surround(ShownMessage) };
+    internal ActionRefusal With(SentenceFacts facts) =>
+        this with { Sentence = Sentence with { Facts = facts } };
 }

@@ -110,6 +110,15 @@ internal sealed record EmulationSetting(
 
     public double Share(EmulationValues ratios) => ((RatioValue.Share)Read(ratios)).Value;
 
+    /// <summary>The value with which the setting changes nothing: 0 for a ratio, and else the
+    /// configured one.</summary>
+    public RatioValue UsualIn(ClusterOptions options) => Kind == EmulationSettingKind.Share
+        ? new RatioValue.Share(0)
+        : Read(EmulationValues.Of(options));
+
+    public bool IsUsual(RatioValue value, ClusterOptions options) =>
+        value.ToString() == UsualIn(options).ToString();
+
     /// <summary>Defines a ratio setting in <c>[emulation.task_state]</c>.</summary>
     public static EmulationSetting OfTasks(
         string name,

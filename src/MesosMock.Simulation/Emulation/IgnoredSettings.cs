@@ -7,14 +7,16 @@ internal static class IgnoredSettings
     /// times and amounts may be meant for ratios that an action sets.</summary>
     /// <param name="changed">The settings to look at.</param>
     /// <param name="values">All settings, after the change.</param>
-    public static IEnumerable<string> Find(
+    public static IEnumerable<ActionSentence> Find(
         IReadOnlyList<EmulationSetting> changed, EmulationValues values)
     {
         foreach (var setting in changed)
         {
-            if (FindCause(setting, values) is { } cause)
+            if (FindCause(setting, values) is { } others)
             {
-                yield return $"{setting.Name} has no effect while {cause}";
+                yield return new(
+                    $"{setting.Name} has no effect while {DescribeZero(others)}",
+                    new SentenceFacts.IdleSetting(setting.Name, others));
             }
         }
 
@@ -22,7 +24,8 @@ internal static class IgnoredSettings
             setting.Name is "agent_partitioned" or "delay_agent_detected" or "delay_agent_return");
         if (concernsPartitions && DescribeUnnoticedPartitions(values.Agents) is { } note)
         {
-            yield return note;
+            var detection = $"{values.Agents.DelayAgentDetected}";
+            yield return new(note, new SentenceFacts.Unnoticed(detection, "delay_agent_return"));
         }
     }
 
@@ -36,7 +39,16 @@ internal static class IgnoredSettings
                 + $"from {agents.DelayAgentReturn}"
             : null;
 
-    private static string? FindCause(EmulationSetting setting, EmulationValues values)
+    private static string DescribeZero(string[] settings) => settings switch
+    {
+        [] => "all ratios of agents are 0",
+        [var only] => $"{only} is 0",
+        [.. var first, var last] => $"{string.Join(", ", first)} and {last} are 0",
+    };
+
+    /// <returns>The settings that cancel this one, since they are 0; none for all ratios of agents,
+    /// and null if it has an effect.</returns>
+    private static string[]? FindCause(EmulationSetting setting, EmulationValues values)
     {
         var (tasks, agents, resources) = values;
         var returning =
@@ -44,14 +56,14 @@ internal static class IgnoredSettings
         return setting.Name switch
         {
             "delay_task_lost_recovered" when tasks.RatioTaskLostRecovered == 0 =>
-                "task_lost_recovered is 0",
-            "agent_interval" when agents.RatioSum == 0 => "all ratios of agents are 0",
+                ["task_lost_recovered"],
+            "agent_interval" when agents.RatioSum == 0 => [],
             "delay_agent_return" when returning == 0 =>
-                "agent_partitioned, agent_restarted and agent_new_id are 0",
+                ["agent_partitioned", "agent_restarted", "agent_new_id"],
             "resources_interval" or "delay_resources_return" when resources.RatioLost == 0 =>
-                "resources_lost is 0",
+                ["resources_lost"],
             "competitor_cpus" or "competitor_mem" when resources.Competitors == 0 =>
-                "competitors is 0",
+                ["competitors"],
             _ => null,
         };
     }

@@ -14,9 +14,9 @@ internal abstract record NoteContent;
 internal sealed record ActionSummary(string Line, string Text, bool IsRefusal, ActionFacts Facts)
     : NoteContent
 {
-    /// <summary>The text for a timeline. An action on tasks has the task's label there in place of
-    /// its id. Null unless the facts have exactly one task, and from an older mock.</summary>
-    public string? LabelledText { get; init; }
+    /// <summary>The answer or the refusal as a screen words it; null if an older mock has sent
+    /// none.</summary>
+    public string? ScreenText { get; init; }
 
     /// <param name="action">The entry of an action.</param>
     /// <param name="note">A later entry.</param>

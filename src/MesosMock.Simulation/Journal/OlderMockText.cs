@@ -14,7 +14,6 @@ internal static partial class OlderMockText
     private const string RefusalPrefix = "refused: ";
     private const string EndOfAgentName = ") ";
     private const string NearestPrefix = "; nearest: ";
-    private const string NoUndoOfHeal = ": heal cannot be undone";
 
     /// <summary>Parses an older mock's action result: <c>LINE: EFFECT</c> or <c>LINE: refused:
     /// REASON</c>.</summary>
@@ -61,40 +60,6 @@ internal static partial class OlderMockText
         }
     }
 
-    /// <summary>Rewords an older mock's action result for the screen.</summary>
-    /// <param name="line">The action's line.</param>
-    /// <param name="effect">Its result.</param>
-    /// <param name="findLabel">Finds the label of a task by its id.</param>
-    public static string ShowEffect(string line, string effect, Func<string, TaskLabel> findLabel)
-    {
-        ActionLineParser.Parse(line, out var parsed);
-        var shortened = parsed is { HidesRuleNumber: true } ? RemoveRuleNumber(effect) : effect;
-        return PutLabels(shortened, findLabel);
-    }
-
-    /// <summary>Rewords an older mock's refusal of an action for the screen.</summary>
-    public static string ShowRefusal(string reason, Func<string, TaskLabel> findLabel)
-    {
-        var recorded = ActionWords.Recorded;
-        var shown = ActionWords.Shown;
-        return PutLabels(reason, findLabel)
-            .Replace(recorded.StateIsSent, shown.StateIsSent, StringComparison.Ordinal)
-            .Replace(recorded.IsDead, shown.IsDead, StringComparison.Ordinal)
-            .Replace(recorded.IsAway, shown.IsAway, StringComparison.Ordinal)
-            .Replace(recorded.NoFile, shown.NoFile, StringComparison.Ordinal)
-            .Replace(NoUndoOfHeal, $": {UndoAction.AllAreUndone}", StringComparison.Ordinal);
-    }
-
-    /// <summary>Puts labels in place of the tasks' ids in an older mock's answer to an action.
-    /// </summary>
-    public static string PutLabels(string answer, Func<string, TaskLabel> findLabel) =>
-        PossibleId().Replace(
-            answer, id => findLabel(id.Value) is { IsNameInId: false } task ? task.Text : id.Value);
-
-    /// <summary>Puts a task's label in place of its id in an older mock's action result.</summary>
-    public static string PutLabel(string effect, TaskLabel task) =>
-        effect.Replace($"task {task.Id} ", $"task {task.Text} ", StringComparison.Ordinal);
-
     /// <summary>An older mock repeats the explanation of a check that has no summary.</summary>
     public static bool IsOwnSummary(string? summary, string explanation) => summary != explanation;
 
@@ -103,21 +68,6 @@ internal static partial class OlderMockText
     /// <returns>Null if the step has another form.</returns>
     public static StepFinding? ReadFinding(string step) =>
         step.Split(": ", 2) is [var title, var message] ? new(title, message) : null;
-
-    /// <summary>Removes N from the first <c>fault N</c>.</summary>
-    private static string RemoveRuleNumber(string effect)
-    {
-        var words = effect.Split(' ');
-        for (var i = 1; i < words.Length; i++)
-        {
-            if (words[i - 1] == "fault" && words[i] is not "" && words[i].All(char.IsAsciiDigit))
-            {
-                return string.Join(' ', words.Where((_, index) => index != i));
-            }
-        }
-
-        return effect;
-    }
 
     /// <summary>Parses from an older mock's action result the facts that a scenario export needs.
     /// Only the mock itself uses the others.</summary>
@@ -155,11 +105,6 @@ internal static partial class OlderMockText
     // Matches "count(task:web-*)" in "count(task:web-*) is 3, not == 6".
     [GeneratedRegex(@"^count\((?<kind>[a-z]+):(?<matches>.*)\)(?= is [0-9])")]
     private static partial Regex CountWithColon();
-
-    // Matches a UUID that stands alone, or a word with a digit after "task".
-    [GeneratedRegex(@"(?<=^| )([0-9a-fA-F]{8}(-?[0-9a-fA-F]{4}){3}-?[0-9a-fA-F]{12}"
-        + @"|(?<=\btask )[^\s,;0-9]*[0-9][^\s,;]*)(?=$|[ ,;])")]
-    private static partial Regex PossibleId();
 
     // Captures "time pause" in "undid time pause: time goes on".
     // The line ends at the first colon and space that are not in quotes.

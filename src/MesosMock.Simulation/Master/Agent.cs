@@ -266,7 +266,23 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>Whether another agent has replaced this agent on its host, so that it never
     /// re-registers.</summary>
-    public bool IsReplaced { get; set; }
+    public bool IsReplaced
+    {
+        get;
+        set => SetCondition(ref field, value);
+    }
+
+    /// <summary>Whether the agent was deactivated for its own sake, and not only by a drain.
+    /// </summary>
+    public bool IsDeactivatedAlone { get; set; }
+
+    /// <summary>The condition that an action will give the agent as soon as a master leads; null
+    /// for none.</summary>
+    public AgentCondition? ComingCondition
+    {
+        get;
+        set => Set(ref field, value);
+    }
 
     /// <summary>Whether the agent has left the table; see <see cref="FormerAgents"/>.</summary>
     public bool IsForgotten { get; set; }

@@ -441,8 +441,30 @@ internal sealed class AgentRegistration(Simulator simulator)
             MaxGracePeriod = maxGracePeriod,
             MarkGone = markGone,
         };
-        SetActive(agent, isActive: false);
+        agent.IsDeactivated = true;
+        simulator.Offers.RescindAll(agent);
         ContinueDrain(agent);
+    }
+
+    /// <summary>Ends a drain. The agent stays deactivated if it was so before.</summary>
+    public void EndDrain(Agent agent)
+    {
+        agent.Drain = null;
+        agent.DrainKnownToAgent = null;
+        if (!agent.IsDeactivatedAlone)
+        {
+            SetActive(agent, isActive: true);
+        }
+    }
+
+    /// <summary>Ends a deactivation. The agent stays deactivated while it has a drain.</summary>
+    public void EndDeactivation(Agent agent)
+    {
+        agent.IsDeactivatedAlone = false;
+        if (agent.Drain is null)
+        {
+            SetActive(agent, isActive: true);
+        }
     }
 
     /// <summary>The master sends the drain to an agent, at once or when it re-registers.</summary>
@@ -475,6 +497,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     public void SetActive(Agent agent, bool isActive)
     {
         agent.IsDeactivated = !isActive;
+        agent.IsDeactivatedAlone = !isActive;
         if (isActive)
         {
             agent.Drain = null;

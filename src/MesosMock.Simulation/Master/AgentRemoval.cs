@@ -199,6 +199,7 @@ internal sealed class AgentRemoval(Simulator simulator)
         agent.Drain = null;
         agent.DrainKnownToAgent = null;
         agent.IsDeactivated = false;
+        agent.IsDeactivatedAlone = false;
     }
 
     private static ClusterTask[] TrackedTasks(Agent agent) =>

@@ -83,7 +83,7 @@ public readonly record struct TargetMode(int? Count, int? Percent)
             random.Bits("target", DeterministicRandom.Subject(idOf(target)), occurrence);
     }
 
-    private int Wanted(int total)
+    internal int Wanted(int total)
     {
         if (Count is { } count)
         {

@@ -246,7 +246,7 @@ internal static class RecordCopies
         codec.Flag(source?.IsRefusal),
         codec.Part(source?.Facts, CopyActionFacts))
     {
-        LabelledText = codec.TextOrNull(source?.LabelledText),
+        ScreenText = codec.TextOrNull(source?.ScreenText),
     };
 
     public static ActionFacts CopyActionFacts(ViewCodec codec, ActionFacts? source) => new()

@@ -55,7 +55,10 @@ internal static class TrafficCopies
         codec.Number(source?.Number),
         codec.Text(source?.Expression),
         codec.Number(source?.Hits),
-        codec.Number(source?.LostUpdates));
+        codec.Number(source?.LostUpdates))
+    {
+        Title = codec.Text(source?.Title),
+    };
 
     private static Interference CopyInterference(ViewCodec codec, Interference? source) => new(
         codec.Number(source?.Kind),

@@ -29,8 +29,13 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     /// <summary>The parts of the text, if the change is a ratio.</summary>
     public RatioCause? Ratio { get; init; }
 
-    /// <summary>Whether the change is still there after <c>heal</c>.</summary>
-    public bool OutlastsHeal { get; init; }
+    /// <summary>The action that ends what <c>heal</c> would leave of a change that somebody has
+    /// made at runtime; null if it would leave nothing.</summary>
+    public string? LineBesideHeal { get; init; }
+
+    /// <summary>The text of the configuration's ratio, which is left after those actions; null if
+    /// nothing is.</summary>
+    public string? ConfiguredText { get; init; }
 
     /// <summary>Lists all active failures and changed settings. Agents in the same condition share
     /// an entry.</summary>
@@ -42,7 +47,9 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         .. DescribeTasks([.. view.MadeUnready], "unready", ReadinessActions.Ready),
         .. DescribeTasks([.. view.MadeUnhealthy], "unhealthy", HealthActions.Healthy),
         .. FindStoppedScheduler(view.Scheduler?.State),
-        .. view.Frameworks.Where(framework => framework.IsStarved).Select(DescribeStarved),
+        .. view.Frameworks.Concat(view.UnrecoveredFrameworks)
+            .Where(framework => framework.IsStarved)
+            .Select(DescribeStarved),
         .. view.Faults.Where(IsActive).Select(fault => DescribeFault(fault, view.Now)),
         .. FindHeldMessages(view),
         .. view.Breaks?.Breakpoints.Select(breakpoint => breakpoint.ToActiveChange()) ?? [],
@@ -55,9 +62,9 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         from agent in view.AllAgents
         where EndingActionOf(agent.Condition) is not null
             || agent.Condition == AgentCondition.Awaited
-        from condition in ConditionsOf(agent)
-        let until = IsOutage(condition) ? agent.ReturnsAt : null
-        group (agent.Id, Until: until) by (Condition: condition, IsPermanent: until is null)
+            || agent.ComingCondition is not null
+        from one in ConditionsOf(agent, view.Now)
+        group (agent.Id, one.Until) by (one.Condition, IsPermanent: one.Until is null)
         into agents
         orderby agents.Key.Condition descending
         select DescribeAgents(
@@ -67,21 +74,27 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 
     /// <summary>An agent shows only its worst condition, but each needs its own action to end.
     /// </summary>
-    private static IEnumerable<AgentCondition> ConditionsOf(AgentView agent)
+    private static IEnumerable<(AgentCondition Condition, Instant? Until)> ConditionsOf(
+        AgentView agent, Instant now)
     {
-        if (IsOutage(agent.Condition))
+        if (AgentConditions.IsOutage(agent.Condition) && !agent.AwaitsMachine)
         {
-            yield return agent.Condition;
+            yield return (agent.Condition, agent.ReturnsAt);
         }
 
-        if (AgentConditions.FindDeactivation(agent) is { } deactivation)
+        if (agent.EarlierOutage is { } earlier && !(agent.EarlierOutageEndsAt <= now))
         {
-            yield return deactivation;
+            yield return (AgentConditions.Of(earlier), agent.EarlierOutageEndsAt);
+        }
+
+        if ((AgentConditions.FindDeactivation(agent) ?? agent.ComingCondition) is { } deactivation)
+        {
+            yield return (deactivation, null);
         }
 
         if (agent.IsWithheld)
         {
-            yield return AgentCondition.Withheld;
+            yield return (AgentCondition.Withheld, null);
         }
     }
 
@@ -92,11 +105,12 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         var text = condition == AgentCondition.Withheld
             ? $"no offers from {subject}"
             : $"{subject} {AgentConditions.WordOf(condition)}";
-        return new(ActiveChangeKind.Agent, text, $"{EndingActionOf(condition)} {selector}")
+        var line = $"{EndingActionOf(condition)} {selector}";
+        return new(ActiveChangeKind.Agent, text, line)
         {
             Condition = condition,
             Until = until,
-            OutlastsHeal = IsDeactivation(condition),
+            LineBesideHeal = IsDeactivation(condition) ? line : null,
         };
     }
 
@@ -157,22 +171,18 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     };
 
     private static ActiveChange DescribeStop(string text, string endLine) =>
-        new(ActiveChangeKind.Scheduler, text, endLine) { OutlastsHeal = true };
+        new(ActiveChangeKind.Scheduler, text, endLine) { LineBesideHeal = endLine };
 
     private static string? EndingActionOf(AgentCondition condition) => condition switch
     {
         AgentCondition.Withheld => "offers release",
         _ when IsDeactivation(condition) => "agents reactivate",
-        _ when IsOutage(condition) => "agents heal",
+        _ when AgentConditions.IsOutage(condition) => "agents heal",
         _ => null,
     };
 
     private static bool IsDeactivation(AgentCondition condition) => condition
         is AgentCondition.Deactivated or AgentCondition.Drained or AgentCondition.Draining;
-
-    private static bool IsOutage(AgentCondition condition) => condition
-        is AgentCondition.Restarting or AgentCondition.Disconnected or AgentCondition.Partitioned
-        or AgentCondition.Killed;
 
     private static ActiveChange DescribeStarved(FrameworkView framework)
     {
@@ -187,7 +197,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     private static bool IsActive(FaultView fault) => fault.State switch
     {
         FaultState.Armed or FaultState.Spent => !fault.HasRunOut,
-        FaultState.Disarmed => fault.Fired > 0,
+        FaultState.Disarmed => fault.Fired > 0 && !fault.HasRunOut,
         _ => false,
     };
 
@@ -195,14 +205,12 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     {
         // The rule of a failover outlasts the time without a leader, which the user has asked for.
         var untilLeader = fault.LeadsAt > now ? fault.LeadsAt : null;
-        var text = FaultNames.Of(fault.FaultId);
         var times = fault.Fired == 1 ? "once" : $"{fault.Fired:N0} times";
-        var target = fault.Target is null ? "" : $"on {ShortNames.Of(fault.Target)}, ";
-        return new ActiveChange(ActiveChangeKind.Fault, text, $"fault heal {fault.Number}")
+        return new ActiveChange(ActiveChangeKind.Fault, fault.Name, $"fault heal {fault.Number}")
         {
             Rule = fault.Number,
             Until = fault.LeadsAt is null ? fault.HealsAt : untilLeader,
-            Note = $"{target}fired {times}",
+            Note = $"fired {times}",
         };
     }
 
@@ -228,52 +236,46 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
 
     /// <summary>Ratios above 0, and all other settings that differ from the configuration.
     /// </summary>
-    private static IEnumerable<ActiveChange> FindRatios(ClusterView view)
+    private static IEnumerable<ActiveChange> FindRatios(ClusterView view) =>
+        from pair in view.RatioValues.Concat(view.Amounts)
+        let setting = EmulationSettings.Find(pair.Key)
+        where setting is not null && !setting.IsUsual(pair.Value, view.Options)
+        select DescribeSetting(setting, pair.Value, view);
+
+    private static ActiveChange DescribeSetting(
+        EmulationSetting setting, RatioValue value, ClusterView view)
     {
-        var configured = EmulationValues.Of(view.Options);
-        foreach (var (name, value) in view.RatioValues.Concat(view.Amounts))
+        var name = setting.Name;
+        var temporary = view.TemporaryRatios.Concat(view.TemporaryAmounts)
+            .Where(ratio => ratio.Name == name)
+            .Cast<TemporaryRatio?>()
+            .FirstOrDefault();
+        var every = view.ServiceRatios.FirstOrDefault(ratio => ratio.Name == name)?.Every;
+        var cause = value is RatioValue.Share { Value: var share }
+            ? SettingText.CauseOf(setting, share, every, view.AgentRatios.Interval)
+            : null;
+
+        // A ratio below that of the configuration is not raised again.
+        var lasting = temporary?.Lasting ?? value;
+        var configured = setting.Read(EmulationValues.Of(view.Options));
+        var isLowered = (lasting, configured) is (RatioValue.Share low, RatioValue.Share high)
+            && low.Value < high.Value;
+        var kept = isLowered ? lasting : configured;
+        var isEndedByHeal = $"{lasting}" == $"{kept}" || (temporary is null && every is not null);
+        var text = cause?.Text ?? SettingText.Describe(setting, value);
+        return new(ActiveChangeKind.Ratio, text, LineOf(setting, setting.UsualIn(view.Options)))
         {
-            var usual = FindUsualValue(name, value, configured);
-            if (value.ToString() == usual.ToString())
-            {
-                continue;
-            }
-
-            var cause = value is RatioValue.Share { Value: var share }
-                ? RatioCause.Of(name, share, view)
-                : null;
-            var reset = KeyValuePair.Create(name, $"{usual}");
-            var line = ActionRequest.ToLine("ratio set", targets: null, [reset]);
-            var temporary = view.TemporaryRatios.Concat(view.TemporaryAmounts)
-                .Where(ratio => ratio.Name == name)
-                .Cast<TemporaryRatio?>()
-                .FirstOrDefault();
-
-            // A ratio for services returns to the configuration's value.
-            var isForServices = view.ServiceRatios.Any(
-                ratio => ratio.Name == name && ratio.Every is not null);
-            var afterHeal = temporary?.Lasting
-                ?? (isForServices ? EmulationSettings.Find(name)?.Read(configured) : value);
-            yield return new(ActiveChangeKind.Ratio, cause?.Text ?? $"{name} {value}", line)
-            {
-                Until = temporary?.Until,
-                Ratio = cause,
-                OutlastsHeal = $"{afterHeal}" != $"{usual}",
-            };
-        }
+            Until = temporary?.Until,
+            Ratio = cause,
+            LineBesideHeal = isEndedByHeal ? null : LineOf(setting, kept),
+            ConfiguredText = kept is RatioValue.Share { Value: > 0 and var left }
+                ? SettingText.CauseOf(setting, left, every: null, view.AgentRatios.Interval).Text
+                : null,
+        };
     }
 
-    private static RatioValue FindUsualValue(
-        string name, RatioValue current, EmulationValues configured)
-    {
-        if (current is RatioValue.Share)
-        {
-            return new RatioValue.Share(0);
-        }
-
-        var setting = EmulationSettings.Find(name);
-        return setting?.Read(configured) ?? current;
-    }
+    private static string LineOf(EmulationSetting setting, RatioValue value) =>
+        ActionRequest.ToLine("ratio set", targets: null, [new(setting.Name, $"{value}")]);
 
     private static IEnumerable<ActiveChange> FindClockChanges(ClockState clock)
     {

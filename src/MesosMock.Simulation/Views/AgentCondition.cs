@@ -9,6 +9,11 @@ internal enum AgentCondition
     Well,
     Removed,
     Gone,
+
+    /// <summary>The agent's host is back under a new id, and the master still lists the old one.
+    /// </summary>
+    Replaced,
+
     Withheld,
     Deactivated,
     Drained,
@@ -29,6 +34,7 @@ internal static class AgentConditions
     {
         { Status: AgentStatus.Removed } => AgentCondition.Removed,
         { Status: AgentStatus.Gone } => AgentCondition.Gone,
+        { IsReplaced: true } => AgentCondition.Replaced,
         _ when outage == AgentOutageKind.Killed => AgentCondition.Killed,
         { IsPartitioned: true } => AgentCondition.Partitioned,
         _ when outage is AgentOutageKind.Restarting or AgentOutageKind.LosingId =>
@@ -40,6 +46,16 @@ internal static class AgentConditions
         { IsWithheld: true } => AgentCondition.Withheld,
         _ => AgentCondition.Well,
     };
+
+    public static AgentCondition Of(AgentOutageKind outage) => outage switch
+    {
+        AgentOutageKind.Killed => AgentCondition.Killed,
+        AgentOutageKind.Partitioned => AgentCondition.Partitioned,
+        _ => AgentCondition.Restarting,
+    };
+
+    public static bool IsOutage(AgentCondition condition) => condition is AgentCondition.Restarting
+        or AgentCondition.Disconnected or AgentCondition.Partitioned or AgentCondition.Killed;
 
     /// <returns>Null unless an operator has drained or deactivated the agent.</returns>
     public static AgentCondition? FindDeactivation(AgentView agent) => agent switch

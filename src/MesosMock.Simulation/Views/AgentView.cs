@@ -19,6 +19,10 @@ public sealed partial class AgentView : HolderView
     internal AgentView(Agent agent)
     {
         _outage = agent.Outage?.Kind;
+        IsReplaced = agent.IsReplaced;
+        EarlierOutage = agent.Outage?.Earlier?.Kind;
+        EarlierOutageEndsAt = agent.Outage?.Earlier?.Return?.Due;
+        ComingCondition = agent.ComingCondition;
         Info = agent.Info;
         Id = agent.Id;
         Ip = agent.Ip;
@@ -65,6 +69,25 @@ public sealed partial class AgentView : HolderView
     /// <summary>The first few of the agent's running tasks that no master knows, as a master last
     /// saw them.</summary>
     internal ViewList<TaskView> UnknownTasks { get; }
+
+    /// <inheritdoc cref="Agent.IsReplaced"/>
+    internal bool IsReplaced { get; }
+
+    /// <summary>Whether the agent is removed, or its host is back under a new id.</summary>
+    internal bool HasLeft => Status == AgentStatus.Removed || IsReplaced;
+
+    /// <summary>The outage that the agent had when it was killed; null for none.</summary>
+    internal AgentOutageKind? EarlierOutage { get; }
+
+    /// <summary>When that outage ends; null for never.</summary>
+    internal Instant? EarlierOutageEndsAt { get; }
+
+    /// <inheritdoc cref="Agent.ComingCondition"/>
+    internal AgentCondition? ComingCondition { get; }
+
+    /// <summary>Whether the agent is away only since its machine was down for maintenance when it
+    /// tried to return.</summary>
+    internal bool AwaitsMachine => _outage is null && !IsPartitioned && Unavailability is not null;
 
     /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>
     public AgentInfo Info { get; }

@@ -13,6 +13,13 @@ internal sealed record BreakView(
 /// <param name="LostUpdates">The number of updates whose retries the breakpoint drops.</param>
 internal sealed record BreakpointView(int Number, string Expression, int Hits, int LostUpdates)
 {
+    /// <summary>What screens say of it. An older mock sends only the expression.</summary>
+    public string Title
+    {
+        get => field is "" ? Expression : field;
+        init;
+    } = "";
+
     public string ClearLine => $"{BreakActions.Clear} {Number}";
 
     public ActiveChange ToActiveChange()
@@ -23,7 +30,7 @@ internal sealed record BreakpointView(int Number, string Expression, int Hits, i
             note += $", loses the retries of {Counts.Of(LostUpdates, "update")}";
         }
 
-        var text = $"break {ShortNames.Of(Expression)}";
+        var text = $"breakpoint at {ShortNames.Of(Title)}";
         return new(ActiveChangeKind.Breakpoint, text, ClearLine) { Note = note };
     }
 }

@@ -135,6 +135,10 @@ public sealed partial class ClusterView
     /// </summary>
     internal IReadOnlyList<ActiveChange> ActiveChanges => field ??= ActiveChange.FindAll(this);
 
+    /// <summary>What the undo key would take back; null for nothing, if the snapshot is not for a
+    /// console, or if it comes from an older mock.</summary>
+    internal NextUndo? NextUndo { get; init; }
+
     /// <summary>The report on offers; null if the snapshot is not for a console, or comes from an
     /// older mock.</summary>
     internal OfferReport? OfferReport { get; init; }
@@ -305,6 +309,7 @@ public sealed partial class ClusterView
             Timeline = simulator.Observers.Timeline?.Read(),
             Tested = simulator.Observers.ObserveTested(),
             Health = health,
+            NextUndo = KeyActions.FindNextUndo(simulator),
         };
     }
 

@@ -24,15 +24,24 @@ public sealed partial class FaultView
         Fired = rule.Fired;
         HealsAt = rule.HealsAt;
         Parameters = rule.Options.Parameters;
-        HasRunOut = rule.HasRunOut;
+        HasRunOut = !rule.IsActive && (rule.State != FaultState.Disarmed || rule.Fired > 0);
+        Name = rule.Name;
         LeadsAt = (rule.Fault as MasterFailover)?.LeadsAt;
     }
 
     /// <inheritdoc cref="MasterFailover.LeadsAt"/>
     internal Time.Instant? LeadsAt { get; }
 
-    /// <inheritdoc cref="FaultRule.HasRunOut"/>
+    /// <summary>Whether the rule was armed or fired, and no longer acts.</summary>
     internal bool HasRunOut { get; }
+
+    /// <inheritdoc cref="FaultRule.Name"/>
+    internal string Name
+    {
+        // An older mock sends none.
+        get => field is "" ? FaultNames.Of(FaultId) : field;
+        private init;
+    }
 
     /// <summary>Whether the fault rule applies to a task, as its target or a replacement
     /// task.</summary>

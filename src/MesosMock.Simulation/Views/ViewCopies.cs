@@ -56,6 +56,7 @@ public sealed partial class ClusterView
         MadeUnready = codec.List(source?.MadeUnready, (part, id) => part.Text(id, "id"));
         Maintenance = codec.List(source?.Maintenance, CopyMaintenance);
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
+        NextUndo = codec.PartOrNull(source?.NextUndo, CopyNextUndo);
     }
 
     /// <summary>Where the released format has the played scenario without a process.</summary>
@@ -66,6 +67,10 @@ public sealed partial class ClusterView
         new(codec.Name(source?.Agent.Value)),
         codec.Flag(source?.IsDown),
         codec.NumberOrNull(source?.Until));
+
+    private static NextUndo CopyNextUndo(ViewCodec codec, NextUndo? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Text(source?.Label));
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(
         codec.Text(source?.Name),
@@ -131,6 +136,10 @@ public sealed partial class AgentView
         UnknownTaskCount = codec.Number(source?.UnknownTaskCount);
         UnknownTasks = codec.Views(Shapes.Tasks, source?.UnknownTasks);
         Loss = codec.PartOrNull(source?.Loss, RecordCopies.CopyLoss);
+        IsReplaced = codec.Flag(source?.IsReplaced);
+        EarlierOutage = codec.NumberOrNull(source?.EarlierOutage);
+        EarlierOutageEndsAt = codec.NumberOrNull(source?.EarlierOutageEndsAt);
+        ComingCondition = codec.NumberOrNull(source?.ComingCondition);
     }
 }
 
@@ -235,6 +244,7 @@ public sealed partial class FaultView
         HasRunOut = codec.Flag(source?.HasRunOut);
         _replicas = [.. codec.List<(FrameworkId, int)>(source?._replicas.ToArray(), CopyReplica)];
         LeadsAt = codec.NumberOrNull(source?.LeadsAt);
+        Name = codec.Text(source?.Name);
     }
 
     private static (FrameworkId, int) CopyReplica(

@@ -165,7 +165,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             Supervisor.RunInBackground(token => StopAtPromptsAsync(process, token));
         }
 
-        console.Attach(Server.ScreenConsole, Server.Traffic, Server.Journal, Setup.Masters[0]);
+        console.Attach(Server.Console, Server.Traffic, Server.Journal, Setup.Masters[0]);
     }
 
     /// <inheritdoc cref="ScenarioProgress.Advise"/>

@@ -41,7 +41,7 @@ public sealed class ControlApiTests
         var (_, body) = await master.Control.ActAsync("agents heal agent(S1)");
 
         Assert.Contains("healed", Text(body, "effect"));
-        Assert.Equal("agent S1: failures undone", Text(body, "shown_effect"));
+        Assert.Equal("S1 is back", Text(body, "shown_effect"));
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class ControlApiTests
         var (_, body) = await master.Control.ActAsync("fault disarm 1");
 
         Assert.Equal("fault 1 disarmed", Text(body, "effect"));
-        Assert.Equal("fault disarmed", Text(body, "shown_effect"));
+        Assert.Equal("disarmed: fault update.lost", Text(body, "shown_effect"));
     }
 
     [Theory]

@@ -100,18 +100,18 @@ public sealed class RemoteCheckTests
     }
 
     [Theory]
-    [InlineData("", "agent S0 is killed already")]
+    [InlineData("", "agent S0 is dead already")]
     [InlineData(""", "shown_reasons": ["it is away"]""", "it is away")]
-    public async Task Only_the_reason_of_an_older_mock_is_reworded(string member, string shown)
+    public async Task The_reason_of_a_mock_is_shown_as_it_comes(string member, string shown)
     {
         using var mock = new OlderMock(
             HttpStatusCode.OK, $$"""{"reasons": ["agent S0 is dead already"]{{member}}}""");
         using var client = new ControlClient(new("http://mock"), mock);
-        var remote = new RemoteActions(client, new(new("http://mock")), () => null);
+        var remote = new RemoteActions(client, new(new("http://mock")));
 
         var checks = await remote.CheckAsync(["agents kill S0"], CancellationToken.None);
 
-        Assert.Equal([shown], checks.Reasons);
+        Assert.Equal(shown, SentenceText.Of(Assert.Single(checks.Refusals)!));
         Assert.Equal([null], checks.Forecasts);
     }
 
@@ -120,16 +120,16 @@ public sealed class RemoteCheckTests
     {
         await using var master = await OwnMaster.StartAsync();
         await master.Control.ActAsync("agents kill all");
+        string[] lines = ["agents kill all"];
+        var reason = new TaskCompletionSource<string?>();
+        var refusal = new TaskCompletionSource<ActionRefusal?>();
 
-        Assert.EndsWith("is dead already", await CheckAsync(master.Consoles.OfPrograms));
-        Assert.EndsWith("is killed already", await CheckAsync(master.Consoles.OfScreen));
+        master.Console.Check(lines, all => reason.SetResult(all[0]));
+        ((IScreenActions)master.Console).FindRefusals(lines, all => refusal.SetResult(all[0]));
 
-        static Task<string?> CheckAsync(IClusterConsole console)
-        {
-            var reason = new TaskCompletionSource<string?>();
-            console.Check(["agents kill all"], reasons => reason.SetResult(reasons[0]));
-            return reason.Task.WaitAsync(Patience.Max);
-        }
+        Assert.EndsWith("is dead already", await reason.Task.WaitAsync(Patience.Max));
+        var ofScreen = await refusal.Task.WaitAsync(Patience.Max);
+        Assert.EndsWith("is killed already", SentenceText.Of(ofScreen!));
     }
 
     [Fact]

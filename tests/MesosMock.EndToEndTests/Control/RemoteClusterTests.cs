@@ -281,7 +281,8 @@ public sealed class RemoteClusterTests
             AskAsync<IReadOnlyList<string?>>(take => Cluster.Check(lines, take));
 
         public Task<IReadOnlyList<string?>> ForecastAsync(params string[] lines) =>
-            AskAsync<IReadOnlyList<string?>>(take => Cluster.Foretell(lines, take));
+            AskAsync<IReadOnlyList<string?>>(take => Cluster.Forecast(
+                lines, all => take([.. all.Select(sentence => sentence?.Text)])));
 
         public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 

@@ -53,6 +53,6 @@ public sealed class PageEndpointTests
         var news = Assert.Single(second.GetProperty("overview").GetProperty("events")
             .EnumerateArray());
         Assert.StartsWith(
-            "time resume", news.GetProperty("text").GetString(), StringComparison.Ordinal);
+            "time goes on", news.GetProperty("text").GetString(), StringComparison.Ordinal);
     }
 }

@@ -10,42 +10,47 @@ test("every button does what it says", async t => {
   await launch(mock, "shop", ["web-1", "web-2", "web-3"]);
   const page = await open(t, mock.url);
   await sees(page, "#tiles li", /^3tasks running/);
-  const press = async (name, line, isFinal = false) => {
+  const press = async (name, answer, isFinal = false) => {
     await button(page, name).click();
     if (isFinal) await button(page, "Run it").click();
-    await sees(page, "#result", line);
+    await sees(page, "#result", answer);
     assert.match(await page.locator("#result-text").innerText(), /^Done: /, name);
+    assert.doesNotMatch(await page.locator("#result").innerText(), /--|\w=\w|fault \d/, name);
     return mock.state();
   };
 
-  await press("Fail task", "force");
+  await press("Fail task", "forced to TASK_FAILED");
   await sees(page, "#tasks tr", "failed");
   await sees(page, "#stories > li", /→ told shop: 1 task FAILED: web-\d[^]*1 task still missing/);
-  await press("Kill task", "tasks kill");
+  await press("Kill task", /task web-\d killed/);
   await sees(page, "#tasks tr", "killed");
 
   // From here on nothing ends by itself.
-  assert.ok((await press("Pause time", "time pause")).clock.paused);
+  assert.ok((await press("Pause time", "time is paused")).clock.paused);
   assert.ok((await press("Partition", "partition")).agents.some(agent => agent.partitioned));
-  const undone = await press("Undo agent's failures", "heal");
+  const undone = await press("Undo agent's failures", /S\d is back/);
   assert.ok(!undone.agents.some(agent => agent.partitioned));
-  assert.equal((await press("Half of tasks fail", "ratio set")).ratios.task_failed, 0.5);
-  assert.equal((await press("Undo", "undone")).ratios.task_failed, 0);
+  const failing = await press("Half of tasks fail", "50% of tasks fail");
+  assert.equal(failing.ratios.task_failed, 0.5);
+
+  // The button passes over an action that cannot be undone.
+  await mock.act("agents gone agent:S1");
+  assert.equal((await press("Undo", "no longer fail")).ratios.task_failed, 0);
   await press("No offers", "offer.drought");
   await press("Updates twice", "update.duplicate");
   assert.equal((await press("Lose launches", "launch.lost")).faults.length, 3);
-  assert.equal((await press("Undo 3. launch.lost", "fault heal 3")).faults[2].state, "healed");
-  await press("Undo all failures", "heal");
-  await sees(page, "#faults-count", "None armed");
+  assert.equal((await press("Undo fault launch.lost", "ended: ")).faults[2].state, "healed");
+  await press("Undo all failures", "failures undone");
+  await sees(page, "#faults-count", "Nothing is active");
   assert.equal((await press("Disconnect", "disconnect")).frameworks[0].state, "disconnected");
   await button(page, "shop").click();
-  assert.deepEqual((await press("Remove", "frameworks remove", true)).frameworks, []);
+  assert.deepEqual((await press("Remove", "shop removed", true)).frameworks, []);
 
   // The undo of all failures has resumed time.
-  await press("Pause time", "time pause");
-  await press("Master failover", "master failover");
+  await press("Pause time", "time is paused");
+  await press("Master failover", "no master for 5s");
   await sees(page, "#link", "fails over");
-  assert.ok(!(await press("Resume time", "time resume")).clock.paused);
+  assert.ok(!(await press("Resume time", "time goes on")).clock.paused);
   assert.deepEqual(page.errors, []);
 });
 
@@ -66,7 +71,7 @@ test("after a reset, by its button or from elsewhere, it shows only the fresh cl
   await button(page, "Reset cluster").click();
   await button(page, "Run it").click();
   await sees(page, "#welcome", "No framework yet");
-  await sees(page, "#result", /Done: .*cluster reset/);
+  await sees(page, "#result", "Done: a fresh cluster starts");
   assert.doesNotMatch(await page.locator("#live").innerText(), /web-1|shop/);
 
   await button(page, "Pause time").click();
@@ -78,7 +83,7 @@ test("after a reset, by its button or from elsewhere, it shows only the fresh cl
   await page.locator("dialog").waitFor({ state: "hidden" });
 
   await button(page, "Pause time").waitFor();
-  assert.doesNotMatch(await page.locator("#live").innerText(), /time pause/);
+  assert.doesNotMatch(await page.locator("#live").innerText(), /time is paused/);
   assert.equal(await page.evaluate(() => window.notices), "");
   assert.deepEqual(page.errors, []);
 });
@@ -132,7 +137,7 @@ test("by keyboard: focus and selection stay, and a final action asks first", asy
   assert.equal(await agent.getAttribute("aria-pressed"), "true");
 
   await button(page, "Kill agent").press("Enter");
-  await sees(page, "dialog", "kills S1:");
+  await sees(page, "dialog", /kill agent S1[^]*kills S1:[^]*until you press Undo/);
   await assertAccessible(page);
   assert.ok(await hasFocus(button(page, "Cancel")));
   await page.keyboard.press("Escape");

@@ -7,8 +7,8 @@ import { launch, startMock } from "./mock.mjs";
 const CLICKS = [
   ["Fail task", "force", "#timeline li", /✖/],
   ["Partition", "partition", "#agents li", /partitioned|unreachable/],
-  ["Pause time", "time pause", "#speed", "paused"],
-  ["Master failover", "master failover", "#link", "fails over"],
+  ["Pause time", "time is paused", "#speed", "paused"],
+  ["Master failover", "no master", "#link", "fails over"],
 ];
 
 const placesOf = page => page.evaluate(() => ({

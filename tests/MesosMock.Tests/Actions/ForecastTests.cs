@@ -103,7 +103,7 @@ public sealed class ForecastTests
 
         Assert.Equal(
             ["ends 3 tasks as TASK_KILLED"],
-            cluster.Forecast(["tasks kill all"], ActionWords.Recorded));
+            cluster.Forecast(["tasks kill all"]).Select(forecast => forecast?.Text));
     }
 
     [Fact]

@@ -25,5 +25,5 @@ public sealed class PartitionTimeTests
 
     [Fact]
     public void No_effect_is_predicted_for_an_agent_partition_with_a_random_return_time() =>
-        Assert.Null(Assert.Single(_cluster.Cluster.Forecast([Line], ActionWords.Recorded)));
+        Assert.Null(Assert.Single(_cluster.Cluster.Forecast([Line])));
 }

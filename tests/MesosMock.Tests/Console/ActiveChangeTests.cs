@@ -18,7 +18,7 @@ public sealed class ActiveChangeTests
     [InlineData("master failover", "master failover, 0:04 left")]
     [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of jobs, 0:59 left")]
     [InlineData("ratio set agent_killed=0.01", "killing 1% of agents/min")]
-    [InlineData("ratio set delay_task_starting=9s", "delay_task_starting 9s")]
+    [InlineData("ratio set delay_task_starting=9s", "tasks are STARTING after 9s")]
     [InlineData("time pause", "‖ paused")]
     [InlineData("time speed 10", "10x")]
     [Trait(Tier.Name, Tier.Fast)]
@@ -101,7 +101,7 @@ public sealed class ActiveChangeTests
     {
         var console = new PlayedConsole().Press(keys);
 
-        Assert.Equal("time resume", console.Lines[^1]);
+        Assert.Contains("✓ time goes on", console.Screen);
         Assert.Empty(console.Run.Cluster.View.ActiveChanges);
     }
 
@@ -123,10 +123,9 @@ public sealed class ActiveChangeTests
         var console = new PlayedConsole(120, 35);
 
         var screens = console.Press("x u").Wait(1).Screen + console.Press(";").Screen
-            + console.Press("u ,").Wait(1).Screen;
+            + console.Press("u u").Wait(1).Screen;
 
-        Assert.Contains("fault update.duplicate", screens);
-        Assert.Contains("u to undo \"duplicate updates\"", screens);
+        Assert.Contains("ended: duplicate updates of ", screens);
         Assert.DoesNotMatch(@"fault \d|undo \d|undoes #|repair of", screens);
     }
 
@@ -148,12 +147,14 @@ public sealed class ActiveChangeTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Fast)]
-    public void Console_undo_restores_a_temporary_ratio_that_the_user_ended_early()
+    public void Only_a_typed_undo_restores_a_temporary_ratio_that_the_user_ended_early()
     {
         var console = new PlayedConsole();
         console.Run.Act("ratio set task_failed=0.3 for 1m", 20);
 
         Assert.DoesNotContain("failing 30%", console.Wait(0).Press("F a").Screen);
-        Assert.Contains("failing 30% of jobs, 0:40 left", console.Press("u").Screen);
+        Assert.DoesNotContain("failing 30%", console.Press("u").Screen);
+        console.Press(":").Terminal.Type("undo");
+        Assert.Contains("failing 30% of jobs, 0:40 left", console.Press("Enter").Screen);
     }
 }

@@ -209,7 +209,7 @@ public sealed class BoardSizeTests
             .Act("agents new-id agent(S3) --down 1s", 3);
         var framework = console.Cluster.Framework;
         var offer = framework.Offers.Last(one => ShortId.Of(one.AgentId.Value) is "S12");
-        Assert.Contains("on agent S12", console.Press("K").Screen);
+        Assert.Contains("kill agent S12", console.Press("K").Screen);
 
         framework.Launch(offer, "web-3.0");
         console.Press("Esc").Wait(8).Press("f f");

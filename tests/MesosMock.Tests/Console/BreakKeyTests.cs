@@ -79,7 +79,7 @@ public sealed class BreakKeyTests : IDisposable
         BreakKeys.At(record, Context);
         _console.Press("4");
 
-        Assert.Equal("break event(UPDATE, state=TASK_STARTING)", set.Text);
+        Assert.Equal("breakpoint at UPDATE TASK_STARTING", set.Text);
         Assert.Empty(View.ActiveChanges);
     }
 

@@ -22,7 +22,7 @@ public sealed class ChoiceTests
         console.Framework.Acknowledges = false;
         console.Press("4", "f", "f");
 
-        Assert.Matches("r  RUNNING .*is over", console.Press("f", "+").Screen());
+        Assert.Matches("r  RUNNING .*has ended as FAILED", console.Press("f", "+").Screen());
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class ClickTests
         var console = WithNote(40);
 
         Assert.Equal(
-            new Intent.Act("undo 10 --if-last"),
+            new Intent.Act("undo"),
             Assert.Single(ClickOn(console, "✓ agent S1 partitioned").Wishes()));
         console.App.Context.Notify("a note that is too long for the line above the keys");
         Assert.Empty(ClickOn(console, "a note that").Wishes());
@@ -20,7 +20,7 @@ public sealed class ClickTests
 
     [Fact]
     public void Clicking_the_undo_hint_above_the_key_bar_undoes_the_action() => Assert.Equal(
-        new Intent.Act("undo 10 --if-last"),
+        new Intent.Act("undo"),
         Assert.Single(ClickOn(WithNote(100), "press u to undo").Wishes()));
 
     [Fact]
@@ -60,8 +60,8 @@ public sealed class ClickTests
         var cluster = new DrivenConsole().Cluster.Cluster;
         var console = new HeadlessConsole(width, 24).Press("3");
         const string Line = "agents partition agent:S1";
-        console.App.Complete(Line, cluster.Apply(new Command.Act(Line)));
-        console.App.Update(cluster.View);
+        console.Complete(Line, cluster.Apply(new Command.Act(Line)));
+        console.Obey(cluster);
         return console;
     }
 

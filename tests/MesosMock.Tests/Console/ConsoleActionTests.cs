@@ -91,8 +91,8 @@ public sealed class ConsoleActionTests
 
         var reply = Assert.Single(console.Answers).Reply;
         Assert.Equal((409, "agent S0 is well already"), (reply.Status, reply.Body));
-        Assert.True(console.App.Context.LastAction?.IsRefused);
-        Assert.Matches("✖.*agent S0 is well already", console.Screen());
+        Assert.Equal(Tone.Failed, console.App.Context.Status.Current?.Tone);
+        Assert.Matches("✖.*agent S0 has no failure to undo", console.Screen());
         var action = console.Journal.Last(entry => entry.Kind == JournalKind.Action);
         Assert.StartsWith("agents heal", action.Detail, StringComparison.Ordinal);
     }
@@ -318,7 +318,7 @@ public sealed class ConsoleActionTests
         Assert.StartsWith(name, line, StringComparison.Ordinal);
         Assert.True(reply.IsSuccess, reply.Body);
         // The action got a reply, so there is a last action.
-        Assert.False(console.App.Context.LastAction!.IsRefused);
+        Assert.StartsWith("✓", console.App.Context.Status.Current?.Text);
         Assert.Contains("✓", console.Screen(), StringComparison.Ordinal);
         TheJournalHasIt(console, name, reply);
     }

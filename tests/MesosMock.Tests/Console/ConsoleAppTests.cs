@@ -54,7 +54,7 @@ public sealed class ConsoleAppTests
         var console = WithCluster(out _).Press(":").Type("agents heal all").Press("Enter");
 
         Assert.Equal(
-            new Intent.Act("agents heal all"), Assert.Single(console.Wishes()));
+            new Intent.Act("agents heal all") { IsTyped = true }, Assert.Single(console.Wishes()));
     }
 
     [Fact]
@@ -83,7 +83,8 @@ public sealed class ConsoleAppTests
         var console = WithCluster(out var cluster);
         var line = $"agents partition agent({cluster.View.AllAgents.Take(1).Single().Id.Value})";
 
-        console.App.Complete(line, cluster.Apply(new Command.Act(line)));
+        console.Complete(line, cluster.Apply(new Command.Act(line)));
+        console.Obey(cluster);
 
         Assert.Contains("press u to undo", console.Screen());
     }
@@ -93,7 +94,8 @@ public sealed class ConsoleAppTests
     {
         var console = WithCluster(out var cluster);
 
-        console.App.Complete("agents add", cluster.Apply(new Command.Act("agents add")));
+        console.Complete("agents add", cluster.Apply(new Command.Act("agents add")));
+        console.Obey(cluster);
 
         Assert.Contains("press u to undo", console.Screen());
     }
@@ -104,8 +106,7 @@ public sealed class ConsoleAppTests
         var console = WithCluster(out var cluster);
         var id = cluster.View.AllAgents.Take(1).Single().Id.Value;
 
-        console.App.Complete("", cluster.Apply(new Command.Act($"agents kill agent({id})")));
-        console.Time.Advance(ConsoleContext.ToastTime);
+        console.Complete("", cluster.Apply(new Command.Act($"agents kill agent({id})")));
 
         Assert.Contains("✓ agent S0 killed", console.Screen());
         Assert.True(cluster.Apply(new Command.Act("agents heal agent:S0")).IsSuccess);
@@ -126,27 +127,11 @@ public sealed class ConsoleAppTests
     {
         var console = WithCluster(out var cluster);
 
-        console.App.Complete("agents patrition all",
+        console.Complete("agents patrition all",
             cluster.Apply(new Command.Act("agents patrition all")));
 
         Assert.Contains("✖", console.Screen());
-        Assert.True(console.App.Context.LastAction!.IsRefused);
-    }
-
-    [Fact]
-    [Trait(Tier.Name, Tier.Fast)]
-    public void The_notice_of_a_refused_action_disappears_on_a_key_press_or_a_timeout()
-    {
-        var console = WithCluster(out _);
-        console.App.Context.Show(new("all is as it was", "press u to undo", false));
-        console.App.Context.Refuse("there is no such action");
-        Assert.Contains("no such action", console.Screen());
-
-        Assert.Contains("all is as it was", console.Press("Down").Screen());
-
-        console.App.Context.Refuse("there is no such action");
-        console.Time.Advance(ConsoleContext.ToastTime);
-        Assert.Contains("all is as it was", console.Screen());
+        Assert.Equal(Tone.Failed, console.App.Context.Status.Current?.Tone);
     }
 
     [Fact]
@@ -296,15 +281,14 @@ public sealed class ConsoleAppTests
     }
 
     [Fact]
-    public void After_a_remote_mock_restarts_the_console_has_nothing_to_undo()
+    public void After_a_remote_mock_restarts_the_console_offers_no_undo()
     {
         using var console = new DrivenConsole().Press("3", "x", "p");
 
         console.App.Context.BeginRun(7);
 
+        Assert.DoesNotContain("to undo", console.Screen());
         Assert.Contains("seed 7", console.Press("?").Screen());
-        Assert.Equal("undo", console.App.Context.UndoLine);
-        Assert.Null(console.App.Context.LastAction);
     }
 
     [Fact]

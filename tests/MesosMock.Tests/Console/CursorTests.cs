@@ -74,9 +74,9 @@ public sealed class CursorTests
         var options = new ClusterOptions { Agents = [GroupOf(first), GroupOf(second)] };
         var cluster = new Cluster(options, Instant.Epoch);
         var console = new HeadlessConsole(80, 24);
-        console.Obey(cluster.Apply);
+        console.Obey(cluster);
 
-        var answers = console.Press("Home").Press(keys.Split(' ')).Obey(cluster.Apply);
+        var answers = console.Press("Home").Press(keys.Split(' ')).Obey(cluster);
 
         Assert.StartsWith(line, ShortId.Shorten(Assert.Single(answers).Line));
         var hit = cluster.View.AllAgents.Count(agent => agent.Condition != AgentCondition.Well);

@@ -46,7 +46,7 @@ public sealed class DialogInputTests
         var screen = console.Press("Enter").Screen;
 
         Assert.Contains(Hint, screen);
-        Assert.Contains("on agent S0", screen);
+        Assert.Contains("kill agent S0", screen);
         Assert.Empty(console.Lines);
         Assert.Single(console.Press("y").Lines);
     }

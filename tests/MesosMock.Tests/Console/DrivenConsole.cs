@@ -77,11 +77,14 @@ internal sealed class DrivenConsole : IDisposable
         foreach (var name in names)
         {
             _console.Press(name);
-            Answers.AddRange(_console.Obey(Cluster.Apply, Cluster.Cluster));
+            Obey();
         }
 
         return this;
     }
+
+    /// <summary>Lets the cluster answer the console's requests.</summary>
+    public void Obey() => Answers.AddRange(_console.Obey(Cluster));
 
     public DrivenConsole Type(string text)
     {

@@ -58,7 +58,7 @@ public sealed class ExpectationFormTests
         var console = new PlayedConsole().Press("V 5 s Tab x Enter");
 
         Assert.Empty(console.Lines);
-        Assert.Contains("kind: \"x\" is unknown", console.Screen);
+        Assert.Contains("kind of framework: \"x\" is unknown", console.Screen);
         Assert.Contains("✓ flawed  3/3 services  ", console.Press("Escape").Screen);
     }
 

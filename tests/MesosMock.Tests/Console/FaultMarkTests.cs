@@ -30,7 +30,7 @@ public sealed class FaultMarkTests
         Assert.Contains("nothing is active", console.Screen());
 
         console.Press("3", "x", "b", "F");
-        Assert.Matches("a  fault agent.black-hole .*S0", console.Screen());
+        Assert.Matches("a  black hole on S0", console.Screen());
 
         console.Press("1", "h");
 
@@ -61,7 +61,7 @@ public sealed class FaultMarkTests
         console.Refresh();
         var screen = console.Press("F").Screen();
 
-        Assert.Contains("These are 26 of 40", screen);
+        Assert.Contains("These are 24 of 40", screen);
         Assert.Contains("z  fault update.duplicate", screen);
     }
 

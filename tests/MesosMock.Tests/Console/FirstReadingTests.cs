@@ -168,8 +168,8 @@ public sealed class FirstReadingTests
     }
 
     [Theory]
-    [InlineData("c", "agents heal agent(S0)", "✓ agent S0: failures undone")]
-    [InlineData("x u", "fault heal 1", "undone")]
+    [InlineData("c", "agents heal agent(S0)", "✓ S0 is back")]
+    [InlineData("x u", "fault heal 1", "✓ ended: duplicate updates of ")]
     public void An_undo_by_its_released_name_has_the_words_of_the_screen(
         string keys, string line, string echo)
     {

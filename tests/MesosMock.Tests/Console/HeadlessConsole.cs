@@ -123,32 +123,22 @@ internal sealed class HeadlessConsole : IDisposable
     /// result.</summary>
     /// <returns>The lines that were run, with their answers.</returns>
     public List<(string Line, CallReply Reply)> Obey(
-        Func<Command, CallReply> apply, Cluster? cluster = null)
+        Func<Command, CallReply> apply, Cluster cluster)
     {
-        List<(string Line, CallReply Reply)> answers = [];
-        foreach (var intent in Intents())
-        {
-            // Each kind of console request gets its own type of reply from the cluster.
-            if (intent is Intent.Check check)
-            {
-                var shown = ActionWords.Shown;
-                var checks = apply(new Command.Check(check.Lines) { Words = shown }).Content!;
-                check.TakeReasons(((ReplyContent.Checks)checks).Reasons);
-                var forecasts = apply(new Command.Foretell(check.Lines) { Words = shown }).Content!;
-                check.TakeEffects?.Invoke(((ReplyContent.Forecasts)forecasts).Texts);
-            }
-            else if (intent is Intent.Act act)
-            {
-                answers.Add((act.Line, apply(new Command.Act(act.Line))));
-                App.Complete(act.Line, answers[^1].Reply);
-            }
-        }
-
-        App.Update(cluster?.ViewForConsole(DescriptionPage.FindQuestion(App.Context))
-            ?? ((ReplyContent.View)apply(new Command.View()).Content!).Cluster);
+        var answers = ConsoleLink.Obey(App, apply, cluster);
         _screen.Show();
         return answers;
     }
+
+    public List<(string Line, CallReply Reply)> Obey(Cluster cluster) =>
+        Obey(cluster.Apply, cluster);
+
+    public List<(string Line, CallReply Reply)> Obey(TestCluster cluster) =>
+        Obey(cluster.Apply, cluster.Cluster);
+
+    /// <summary>Shows the answer to a line as if the user had typed it.</summary>
+    public void Complete(string line, CallReply reply) =>
+        App.Complete(new Intent.Act(line) { IsTyped = true }, reply);
 
     /// <summary>The console's requests since the last call.</summary>
     public IReadOnlyList<Intent> Intents() => App.Context.TakeIntents();

@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>The first <c>!</c> heals and names what stays; the second ends that, too.</summary>
+/// <summary><c>!</c> ends what users have switched on, and a second one the configuration's ratios.
+/// </summary>
 [Trait(Tier.Name, Tier.Verdicts)]
 public sealed class HealKeyTests
 {
@@ -10,35 +11,34 @@ public sealed class HealKeyTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Fast)]
-    public void The_second_press_ends_what_the_first_has_named()
+    public void One_press_ends_everything_that_actions_have_switched_on()
     {
         Act("ratio set task_lost=0.05", "ratio set task_failed=0.2 --every 1h");
+        Act("ratio set agent_killed=0.01 starting=9s");
         Act("agents deactivate agent(S2)", "agents kill agent(S2)");
 
         _console.Press("!");
-        Assert.Equal(["heal"], _console.Lines);
-        Assert.Contains("! again to end: S2 deactivated, losing 5% of jobs", _console.Screen);
 
-        _console.Press("!");
         Assert.Empty(Changes);
         Assert.Contains("and ended: S2 deactivated, losing 5% of jobs", _console.Screen);
         Assert.DoesNotContain(_console.Run.Stories, story => story.IsRepair && story.IsListed);
     }
 
-    [Fact]
-    public void The_second_press_ends_the_ratios_of_the_configuration()
+    [Theory]
+    [InlineData("time speed 1")]
+    [InlineData("ratio set task_failed=0.5")]
+    [InlineData("ratio set task_failed=0.5 --every 10s")]
+    [InlineData("ratio set task_failed=0.5 for 1m")]
+    public void The_second_press_ends_the_ratios_of_the_configuration(string before)
     {
-        var options = TestCluster.Options();
-        var cluster = new TestCluster(options with
-        {
-            TaskState = options.TaskState with { RatioTaskFailed = 0.2 },
-        });
-        using var console = new HeadlessConsole(120, 35);
-        console.Obey(cluster.Apply, cluster.Cluster);
+        var (cluster, console) = WithConfiguredRatio();
+        cluster.Act(before);
+        console.Obey(cluster);
 
-        console.Press("!").Obey(cluster.Apply, cluster.Cluster);
+        console.Press("!").Obey(cluster);
         Assert.Contains("! again to end: failing 20% of jobs", console.Screen());
-        console.Press("!").Obey(cluster.Apply, cluster.Cluster);
+        Assert.Equal("failing 20% of jobs", Assert.Single(cluster.Cluster.View.ActiveChanges).Text);
+        console.Press("!").Obey(cluster);
 
         Assert.Empty(cluster.Cluster.View.ActiveChanges);
         Assert.DoesNotContain("ratios stay", console.Screen());
@@ -47,46 +47,49 @@ public sealed class HealKeyTests
     [Fact]
     public void A_second_press_need_not_wait_for_the_answer_of_a_remote_mock()
     {
-        Act("agents drain agent(S2)", "agents partition agent(S2)", "ratio set starting=9s");
+        var (cluster, console) = WithConfiguredRatio();
+        cluster.Act("agents drain agent(S0)");
+        console.Obey(cluster);
 
-        _console.Terminal.Press("!", "!");
-        _console.Wait(0);
+        var answers = console.Press("!", "!").Obey(cluster);
 
-        Assert.Empty(Changes);
-        Assert.DoesNotContain("again to end", _console.Screen);
+        Assert.All(answers, answer => Assert.True(answer.Reply.IsSuccess, answer.Reply.Body));
+        Assert.Empty(cluster.Cluster.View.ActiveChanges);
+        Assert.DoesNotContain("again to end", console.Screen());
     }
 
     [Fact]
-    public void After_another_action_the_key_only_heals_again()
+    public void After_another_action_the_key_names_the_configured_ratio_again()
     {
-        Act("ratio set task_lost=0.05");
+        var (cluster, console) = WithConfiguredRatio();
 
-        _console.Press("! c !");
+        Array.ForEach(["!", "c", "!"], key => console.Press(key).Obey(cluster));
 
-        Assert.Equal("losing 5% of jobs", Assert.Single(Changes).Text);
+        Assert.Equal("failing 20% of jobs", Assert.Single(cluster.Cluster.View.ActiveChanges).Text);
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Fast)]
-    public void A_ratio_that_came_after_a_complete_heal_outlasts_the_next_press()
+    public void A_ratio_that_the_user_has_lowered_is_not_raised_again()
     {
-        _console.Press("!");
-        Act("ratio set task_lost=0.05");
+        var (cluster, console) = WithConfiguredRatio();
+        cluster.Act("ratio set task_failed=0.1");
+        console.Obey(cluster);
 
-        _console.Press("!");
+        console.Press("!").Obey(cluster);
 
-        Assert.Single(Changes);
+        Assert.Equal("failing 10% of jobs", Assert.Single(cluster.Cluster.View.ActiveChanges).Text);
     }
 
-    [Fact]
-    public void The_hint_goes_when_somebody_else_has_ended_the_rest()
+    private static (TestCluster Cluster, HeadlessConsole Console) WithConfiguredRatio()
     {
-        Act("ratio set task_lost=0.05");
-        Assert.Contains("again to end", _console.Press("!").Screen);
-
-        Act("ratio reset");
-
-        Assert.DoesNotContain("again to end", _console.Screen);
+        var options = TestCluster.Options();
+        var cluster = new TestCluster(options with
+        {
+            TaskState = options.TaskState with { RatioTaskFailed = 0.2 },
+        });
+        var console = new HeadlessConsole(120, 35);
+        console.Obey(cluster);
+        return (cluster, console);
     }
 
     private void Act(params string[] lines)

@@ -109,7 +109,7 @@ public sealed class LanePictureTests
 
         Assert.DoesNotMatch("━✖", present);
         Assert.Matches("▼ fail task(.*\n){2}.*━✖.*back after", opened);
-        Assert.Matches("▸.* action +tasks force", opened);
+        Assert.Matches("▸.* action +✓ task work-0.1 forced", opened);
     }
 
     [Theory]

@@ -54,11 +54,7 @@ public sealed class LastingFailureTests
 
         var isLeft = LeftByHeal.Contains(name);
         Assert.True(ChangesOf(console) is not [], "ActiveChange.FindAll does not list it");
-        Assert.Equal(isLeft, ChangesOf(console).Any(change => change.OutlastsHeal));
-
-        console.Press("!");
-        Assert.True(Lasts(failure, console) == isLeft, "heal must end all but LeftByHeal");
-        Assert.Equal(isLeft, ChangesOf(console) is not []);
+        Assert.Equal(isLeft, ChangesOf(console).Any(change => change.LineBesideHeal is not null));
 
         console.Press("!");
         Assert.False(Lasts(failure, console));

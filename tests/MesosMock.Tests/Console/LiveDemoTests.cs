@@ -41,10 +41,10 @@ public sealed class LiveDemoTests
     [Theory]
     [InlineData("master failover", "fail the master over")]
     [InlineData("agents kill agent(S1)", "kill agent S1")]
-    [InlineData("agents restart all --down 9s", "restart 3 agents, down 9s")]
+    [InlineData("agents restart all --down 9s", "restart 3 agents, downtime 9s")]
     [InlineData("tasks force task({task}) failed", "fail task work-0.1")]
     [InlineData("tasks crash-loop task({task})", "crash-loop task work-0.1")]
-    [InlineData("frameworks silence all", "silence framework flawed")]
+    [InlineData("frameworks silence all", "silence the connection of framework flawed")]
     [InlineData("fault add kill.lost", "add fault kill.lost")]
     public void The_headline_of_a_console_story_says_which_action_the_user_took(
         string line, string title)
@@ -87,8 +87,8 @@ public sealed class LiveDemoTests
     }
 
     [Theory]
-    [InlineData("conn.silent", 60, 1)]
-    [InlineData("conn.silent", 130, 0)]
+    [InlineData("conn.silent", 3, 1)]
+    [InlineData("conn.silent", 10, 0)] // the framework has subscribed again
     [InlineData("conn.reset", 10, 0)]
     [InlineData("conn.reset --every 1m", 70, 1)]
     [Trait(Tier.Name, Tier.Fast)]

@@ -43,7 +43,7 @@ public sealed class MenuMoveTests
     }
 
     [Fact]
-    public void An_entry_that_shows_the_letter_j_is_run_by_it()
+    public void A_long_list_of_active_faults_leaves_j_and_k_for_moving()
     {
         var console = new BoardConsole(new(11));
         for (var i = 0; i < 11; i++)
@@ -51,10 +51,10 @@ public sealed class MenuMoveTests
             console.Act($"agents black-hole agent(S{i})", seconds: 0);
         }
 
-        var entry = MenuOf(console.Press("F")).Entries.Single(one => one.Letter == 'j');
-        Assert.Contains($"j  {entry.Title}", console.Screen);
+        console.Press("F j j k");
 
-        Assert.Single(console.Press("j").Lines);
+        Assert.Equal(1, MenuOf(console).Selected);
+        Assert.Empty(console.Lines);
     }
 
     [Theory]

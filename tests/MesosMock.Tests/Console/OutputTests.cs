@@ -22,7 +22,7 @@ public sealed class OutputTests
         var screen = _console.Wait(0).Press("8 z o").Screen;
 
         Assert.Matches(
-            "(?s)output +│ before it.*action +tasks force.*TASK_FAILED.*│ it has failed"
+            "(?s)output +│ before it.*action +✓ task \\S+ forced.*TASK_FAILED.*│ it has failed"
                 + ".*call +ACCEPT.*TASK_RUNNING.*│ it is back",
             screen);
         Assert.DoesNotContain("it has failed", _console.Press("o").Screen);

@@ -29,7 +29,7 @@ public sealed class PaneGoldenTests
         console.App.Context.Sources.Journal = journal;
         console.App.Update(cluster.View);
 
-        Assert.Matches("action +agents partition", console.Press("8").Screen());
+        Assert.Matches("action +✓ agent S0 partitioned", console.Press("8").Screen());
         var cause = console.Press("a", "/").Type("!action cause:1").Press("Enter", "End").Screen();
         Assert.Contains("because", cause);
         var why = console.Press("3", "e").Screen();

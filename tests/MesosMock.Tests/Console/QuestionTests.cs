@@ -78,8 +78,8 @@ public sealed class QuestionTests
 
         var screen = console.Press("4", "*", "f", "f").Screen();
 
-        Assert.Contains("fail or drop task: FAILED", screen);
-        Assert.Contains("on 1,001 tasks: ", screen);
+        Assert.Contains("fail 1,001 tasks", screen);
+        Assert.Contains("TASK_FAILED", screen);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class QuestionTests
 
         var screen = console.Press("k").Screen();
 
-        Assert.Contains("on agent S0", screen);
+        Assert.Contains("kill agent S0", screen);
         Assert.Contains("to undo this.", screen);
         Assert.Contains("y confirm", screen);
     }
@@ -121,7 +121,7 @@ public sealed class QuestionTests
 
         console.Press(key);
 
-        Assert.Null(console.App.Context.Note);
+        Assert.Null(console.App.Context.Status.Current);
     }
 
     [Fact]

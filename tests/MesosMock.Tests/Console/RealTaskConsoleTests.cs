@@ -13,7 +13,7 @@ public sealed class RealTaskConsoleTests
         var running = console.Screen();
 
         cluster.Act("tasks pause all");
-        console.Obey(cluster.Apply);
+        console.Obey(cluster);
 
         Assert.Contains("● $ web-1", running);
         Assert.Matches(@"◐ \$ web-1 +paused", console.Screen());
@@ -40,11 +40,11 @@ public sealed class RealTaskConsoleTests
         var cluster = Start(console);
 
         Answer(console.Press("4", "o"), new("/runs/1", "one\n\u001b[2Jtwo\n", ""));
-        console.Obey(cluster.Apply);
+        console.Obey(cluster);
         var first = console.Screen();
         console.Time.Advance(TimeSpan.FromSeconds(1));
         Answer(console.Press("End"), new("/runs/1", "one\n", "broken\n"));
-        console.Obey(cluster.Apply);
+        console.Obey(cluster);
 
         Assert.Matches(@"(?s)output of web-1.*/runs/1.*one.* two.*stderr is empty", first);
         Assert.DoesNotContain('\u001b', first);
@@ -60,7 +60,7 @@ public sealed class RealTaskConsoleTests
             string.Concat(Enumerable.Range(1, 99).Select(number => $"{word} {number}\n"));
 
         Answer(console.Press("4", "o"), new("/runs/1", Lines("out"), Lines("err")));
-        console.Obey(cluster.Apply);
+        console.Obey(cluster);
 
         Assert.Matches("(?s)out 99.*earlier lines.*err 99", console.Screen());
         Assert.Matches("(?s)err 80.*err 98", console.Press("Up").Screen());
@@ -86,7 +86,7 @@ public sealed class RealTaskConsoleTests
             Prompt = prompt,
         });
         cluster.Advance(1);
-        console.Obey(cluster.Apply);
+        console.Obey(cluster);
 
         Assert.Contains(hint, console.Screen());
     }
@@ -105,7 +105,7 @@ public sealed class RealTaskConsoleTests
         cluster.Advance(1);
         cluster.Apply(new Command.ProcessStarted(1, 4711));
         cluster.Advance(1);
-        console.Obey(cluster.Apply);
+        console.Obey(cluster);
         return cluster;
     }
 }

@@ -120,7 +120,8 @@ public sealed class SchedulerConsoleTests
 
         // Fail the tasks without starting a story, by running the line as if it were part of
         // another action.
-        simulator.Actions.Run("tasks force all FAILED", sequence: 0);
+        ActionLineParser.Parse("heal", out var other);
+        simulator.Actions.Run("tasks force all FAILED", new(simulator, other!, sequence: 0, []));
         _console.Wait(1);
         Show(Crashed);
 

@@ -7,9 +7,9 @@ public sealed class ShownAnswerTests
     private readonly PlayedConsole _console = new(160, 35);
 
     [SampledTheory(1)]
-    [InlineData("agents kill agent(S0)", "agents heal all", "S0: failures undone; 2 left out")]
-    [InlineData("frameworks no-offers all", "frameworks heal all", ": failures undone")]
-    [InlineData("fault add update.lost", "fault heal 1", "fault 1 undone")]
+    [InlineData("agents kill agent(S0)", "agents heal all", "S0 is back")]
+    [InlineData("frameworks no-offers all", "frameworks heal all", " gets offers again")]
+    [InlineData("fault add update.lost", "fault heal 1", "ended: fault update.lost")]
     public void An_undo_is_shown_in_other_words(string failure, string undo, string ending)
     {
         Act(failure);
@@ -17,7 +17,7 @@ public sealed class ShownAnswerTests
         var result = Act(undo);
 
         Assert.Contains(" healed", result.Effect);
-        Assert.EndsWith(ending, result.ShownEffect);
+        Assert.EndsWith(ending, result.Answer);
     }
 
     [Theory]
@@ -31,44 +31,25 @@ public sealed class ShownAnswerTests
         var result = Act($"messages drop 1{flag}");
 
         Assert.EndsWith($" dropped{remark}", result.Effect);
-        Assert.Equal(result.Effect.Replace(" dropped", " lost"), result.ShownEffect);
-    }
-
-    [SampledTheory(1)]
-    [InlineData("tasks duplicate all", "✓ fault added: ")]
-    [InlineData("tasks stick task({task})", ": fault added: ")]
-    [InlineData("fault arm 1", "✓ fault armed")]
-    [InlineData("fault fire 1", "opportunity; the rule has no effect with probability=0")]
-    public void The_echo_has_no_rule_number_whether_the_mock_is_old_or_new(string line, string echo)
-    {
-        Act("fault add update.lost --probability 0");
-        Assert.Contains("✓ fault 1 added: ", _console.Screen);
-
-        var task = _console.Run.Cluster.View.Frameworks[0].Tasks[0].Id.Value;
-        var result = Act(line.Replace("{task}", task));
-
-        Assert.Contains(echo, _console.Screen);
-        var ofOlderMock = OlderMockText.ShowEffect(result.Line, result.Effect, id => new(id));
-        Assert.Equal(ofOlderMock, result.ShownEffect);
-        Assert.NotEqual(result.Effect, result.ShownEffect);
+        Assert.Equal(result.Effect.Replace(" dropped", " lost"), result.Answer);
     }
 
     [Fact]
-    public void An_undo_keeps_the_number_of_its_rule()
+    public void Only_a_typed_line_gets_the_number_of_its_rule()
     {
         Act("fault add update.lost");
-        Act("fault disarm 1");
+        Assert.Contains("update.lost added: An update gets lost (fault 1)", _console.Screen);
 
-        Assert.Equal("undone: disarm fault; fault 1 armed", Act("undo").ShownEffect);
+        Assert.DoesNotContain("fault 2", _console.Press("4 x u").Screen);
+        Assert.Contains(" are sent more than once", _console.Screen);
     }
 
     [Theory]
     [InlineData("agents kill agent(S0)", "agents kill agent(S0)", "agent S0 is killed already")]
     [InlineData("agents partition all", "tasks kill all", " cannot be reached")]
-    [InlineData("tasks force all FAILED", "undo", " cannot be undone: the update was sent")]
-    [InlineData("heal", "undo", "there is nothing to undo: all failures are undone already")]
+    [InlineData("tasks force all FAILED", "undo", "cannot be undone: the update was sent")]
     [InlineData("heal", "ratio save", "saving needs a start with -c FILE, which may be empty")]
-    public void A_refusal_has_the_same_shown_words_whether_the_mock_is_old_or_new(
+    public void A_refusal_keeps_its_released_words_beside_those_of_the_screen(
         string before, string line, string ending)
     {
         Act(before);
@@ -76,9 +57,7 @@ public sealed class ShownAnswerTests
         var reply = _console.Run.Cluster.Apply(new Command.Act(line));
 
         var refusal = Assert.IsType<ReplyContent.Refusal>(reply.Content).Reason;
-        var ofOlderMock = OlderMockText.ShowRefusal(refusal.Message, id => new(id));
-        Assert.EndsWith(ending, refusal.ShownMessage);
-        Assert.Equal(ofOlderMock, refusal.ShownMessage);
+        Assert.EndsWith(ending, SentenceText.Of(refusal));
         Assert.DoesNotContain(ending, refusal.Message);
     }
 
@@ -101,7 +80,7 @@ public sealed class ShownAnswerTests
     private ActionResult Act(string line)
     {
         var reply = _console.Run.Cluster.Apply(new Command.Act(line));
-        _console.Terminal.App.Complete(line, reply);
+        _console.Terminal.Complete(line, reply);
         return Assert.IsType<ReplyContent.Action>(reply.Content).Result;
     }
 }

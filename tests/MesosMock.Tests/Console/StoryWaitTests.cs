@@ -27,11 +27,13 @@ public sealed class StoryWaitTests
     [InlineData("master failover --gap 30s", "a master leads in 0:15; press F to end it")]
     [InlineData("agents maintenance agent({agent}) --in 1m", "window begins in 0:45")]
     [InlineData("agents kill all", "and active; type :agents heal agent(S0) to end that")]
-    public void The_wait_for_another_users_action_offers_no_undo(string line, string wait)
+    public void A_wait_offers_no_undo_if_that_would_take_back_a_newer_action(
+        string line, string wait)
     {
         var console = new PlayedConsole(120, 35);
 
         console.Run.Act(line, 15);
+        console.Run.Act("break call(TEARDOWN)", 0);
 
         Assert.Contains(wait, console.Wait(0).Screen);
         Assert.DoesNotContain("press u", console.Screen);
@@ -128,10 +130,10 @@ public sealed class StoryWaitTests
     [Fact]
     public void The_undo_is_offered_only_while_it_would_work()
     {
-        var console = new PlayedConsole().Press("c");
-        Assert.Contains("press u to undo", Pass(console, 20));
+        var console = new PlayedConsole(120, 35).Press("c");
+        Assert.Contains("u bring S0 back", Pass(console, 20));
 
-        Assert.DoesNotContain("press u to undo", Pass(console, 60));
+        Assert.DoesNotContain("bring S0 back", Pass(console, 60));
     }
 
     [Theory]

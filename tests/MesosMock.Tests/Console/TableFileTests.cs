@@ -84,7 +84,6 @@ public sealed class TableFileTests
 
         Assert.Equal(write with { Replaces = true }, Assert.Single(console.Press("y").Wishes()));
         console.App.CompleteWrite(write, "/tmp/a.csv");
-        console.Time.Advance(ConsoleContext.ToastTime);
         Assert.Contains("✓ 1 row written into /tmp/a.csv", console.Screen());
     }
 

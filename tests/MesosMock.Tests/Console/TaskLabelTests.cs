@@ -95,14 +95,14 @@ public sealed class TaskLabelTests : IDisposable
     [InlineData("heal", "tasks resume task:api", "task api afe8 is simulated")]
     [InlineData("heal", "tasks ready task:api", "task api afe8 has no check")]
     [InlineData("heal", "tasks message task:api hi", "task api afe8 has an executor")]
-    [InlineData("tasks unhealthy task:api", "undo", "; task api afe8 made healthy")]
+    [InlineData("tasks unhealthy task:api", "undo", "api afe8 is healthy again")]
     public void An_answer_is_shown_with_the_label(string before, string line, string shown)
     {
         Act(before);
 
         Act(line);
 
-        Assert.Contains(shown, _console.App.Context.LastAction?.Effect);
+        Assert.Contains(shown, _console.App.Context.Status.Current?.Text);
         Assert.Contains($"task {Api} ", _console.Answers[^1].Reply.Body);
     }
 
@@ -117,40 +117,35 @@ public sealed class TaskLabelTests : IDisposable
 
         Act(line);
 
-        Assert.Contains(shown, _console.App.Context.LastAction?.Effect);
+        Assert.Contains(shown, _console.App.Context.Status.Current?.Text);
         Assert.Contains($"KILL {Api} ", _console.Answers[^1].Reply.Body);
     }
 
     [Fact]
-    public void A_forecast_is_shown_with_the_label_whether_the_mock_is_old_or_new()
+    public void A_forecast_is_shown_with_the_label()
     {
-        var cluster = _console.Cluster.Cluster;
-        var labels = new ViewLabels(cluster.View);
+        var forecast = _console.Cluster.Cluster.Forecast(["tasks kill task:api"])[0]!;
 
-        var recorded = cluster.Forecast(["tasks kill task:api"], ActionWords.Recorded)[0] ?? "";
-        var shown = cluster.Forecast(["tasks kill task:api"], ActionWords.Shown)[0];
-
-        Assert.StartsWith($"ends {Api} as ", recorded);
-        Assert.StartsWith("ends api afe8 as ", shown);
-        Assert.Equal(shown, OlderMockText.PutLabels(recorded, id => labels.Of([id])[0]));
+        Assert.StartsWith($"ends {Api} as ", forecast.Text);
+        Assert.StartsWith("ends api afe8 as ", SentenceText.Of(forecast));
     }
 
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_timeline_labels_the_task_in_the_effect_of_an_action(bool isOlderMock)
+    public void The_timeline_has_the_answer_of_the_screen_or_else_the_effect(bool isOlderMock)
     {
         Act($"tasks kill task:{Api}");
         var entries = _console.Journal;
         var row = new TimelineRow(entries.Last(entry => entry.Kind == JournalKind.Action));
         var note = entries.Last(entry => entry.Content is ActionSummary);
         var summary = Assert.IsType<ActionSummary>(note.Content);
-        Assert.Equal("task api afe8 killed", summary.LabelledText);
+        Assert.Equal("task api afe8 killed", summary.ScreenText);
 
-        var sent = isOlderMock ? summary with { LabelledText = null } : summary;
+        var sent = isOlderMock ? summary with { ScreenText = null } : summary;
         Assert.True(row.TryAddEffect(note with { Content = sent }));
 
-        Assert.EndsWith("✓ task api afe8 killed", row.ShownText);
+        Assert.Equal(isOlderMock ? row.Text : "✓ task api afe8 killed", row.ShownText);
         Assert.EndsWith($"✓ task {Api} killed", row.Text);
     }
 
@@ -265,7 +260,7 @@ public sealed class TaskLabelTests : IDisposable
     public void A_breakpoint_takes_a_label_and_names_the_task_of_its_message()
     {
         Act("break call(KILL, task=\"api afe8\")");
-        Assert.Contains("✓ breakpoint 1 set", _console.Screen());
+        Assert.Contains("✓ breakpoint set at KILL", _console.Screen());
 
         _console.Framework.Kill(Webs[0]);
         _console.Framework.Kill(Api);

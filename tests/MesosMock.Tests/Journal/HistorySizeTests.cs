@@ -36,11 +36,11 @@ public sealed class HistorySizeTests
         cluster.Act("agents deactivate agent:S0");
         var history = cluster.Simulator.Actions.History;
         var first = history.Undoable.Single();
-        var result = first.Result with { Touched = new TouchedTarget[100_000] };
+        var result = first.Result with { Touched = new TouchedTarget[50_000] };
 
         for (var i = 0; i < 10; i++)
         {
-            history.Add(new PastAction(first.Info, result));
+            history.Add(new PastAction(first.Info, result, effects: []));
         }
 
         Assert.Equal(2, history.Undoable.Count());

@@ -25,7 +25,7 @@ public sealed class OlderMockTextTests
 
         var exported =
             typed.Facts with { TasksHit = null, WaitsForLaunch = false, Tasks = [], Agents = [] };
-        Assert.Equal(typed with { Facts = exported, LabelledText = null }, read);
+        Assert.Equal(typed with { Facts = exported, ScreenText = null }, read);
     }
 
     [Fact]

@@ -143,7 +143,8 @@ public sealed class BreakpointTests
 
         var view = Assert.Single(snapshots).View;
         Assert.True(view.Breaks is { Current: 1, IsAtMessage: true });
-        Assert.Equal(["break call(KILL)", "paused"], view.ActiveChanges.Select(item => item.Text));
+        Assert.Equal(
+            ["breakpoint at KILL", "paused"], view.ActiveChanges.Select(item => item.Text));
     }
 
     [Theory]

@@ -58,7 +58,7 @@ public sealed class RepairTests
         "frameworks no-offers all", "frameworks heal all", "undo the failures of framework")]
     [InlineData("tasks unhealthy task({task})", "tasks healthy task({task})", "healthy")]
     [InlineData("fault add update.lost", "fault heal 1", "undo fault update.lost")]
-    [InlineData("ratio set task_failed=0.3", "ratio set task_failed=0", "task_failed=0")]
+    [InlineData("ratio set task_failed=0.3", "ratio set task_failed=0", "stop failing tasks")]
     public void A_repair_of_any_kind_is_a_step_and_names_its_mark(
         string failure, string repair, string title)
     {

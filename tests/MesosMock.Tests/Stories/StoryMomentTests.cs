@@ -109,8 +109,8 @@ public sealed class StoryMomentTests
     }
 
     [Theory]
-    [InlineData("", "set ratio task_failed=0.3, every 10s")]
-    [InlineData("master failover", "set ratio task_failed=0.3, every 10s and 1 more action")]
+    [InlineData("", "fail 30% of tasks")]
+    [InlineData("master failover", "fail 30% of tasks and 1 more action")]
     public async Task A_replay_of_all_actions_has_the_heading_of_its_stories(
         string further, string heading)
     {

@@ -76,7 +76,7 @@ public sealed class TrueSentenceTests
 
     [Fact]
     public void A_black_hole_of_one_agent_is_not_one_of_all() => Assert.StartsWith(
-        "black-hole 1 of 3 agents",
+        "make 1 of 3 agents a black hole",
         new HandRun().Act("agents black-hole all --mode one --for 5s", 1).Title);
 
     [Theory]

@@ -4,7 +4,8 @@ namespace MesosMock.Console.Commands;
 /// digit opens a fault's other actions.</summary>
 internal static class ActiveChangeMenu
 {
-    private const string Letters = "abcdefghijklmnopqrstuvwxyz";
+    // The letters j and k move.
+    private const string Letters = "abcdefghilmnopqrstuvwxyz";
     private const string Digits = "123456789";
 
     private static readonly (char Letter, string Verb)[] Verbs =
@@ -17,6 +18,7 @@ internal static class ActiveChangeMenu
         var allFaults = view?.Faults ?? [];
         var faults = allFaults
             .Where(fault => fault.State is not (FaultState.Healed or FaultState.Expired))
+            .Where(fault => !fault.HasRunOut || fault.State == FaultState.Disarmed)
             .TakeLast(Digits.Length)
             .ToArray();
         if (changes.Count + faults.Length == 0)
@@ -29,8 +31,7 @@ internal static class ActiveChangeMenu
         List<MenuEntry> disarmed = [];
         foreach (var (fault, digit) in faults.Zip(Digits))
         {
-            var title = FaultNames.Of(fault.FaultId);
-            var entry = new MenuEntry(digit, title, () => OpenFault(fault, context));
+            var entry = new MenuEntry(digit, fault.Name, () => OpenFault(fault, context));
             if (changes.Any(item => item.Rule == fault.Number))
             {
                 armed.Add(entry);
@@ -67,7 +68,7 @@ internal static class ActiveChangeMenu
             return entry;
         }
 
-        var parameters = faults[place].Parameters.Select(pair => $"{pair.Key}={pair.Value} ");
+        var parameters = faults[place].Parameters.Select(pair => $"{pair.Key}: {pair.Value}. ");
         return entry with
         {
             Help = $"{string.Concat(parameters)}Press Enter to fire, arm or disarm it.",
@@ -97,7 +98,6 @@ internal static class ActiveChangeMenu
         }
 
         context.Check(entries);
-        context.Open(new Menu(
-            $"fault {fault.Number} {fault.FaultId}", Menu.ChooseNote, entries));
+        context.Open(new Menu(fault.Name, Menu.ChooseNote, entries));
     }
 }

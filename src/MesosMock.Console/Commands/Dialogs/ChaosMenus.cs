@@ -5,29 +5,6 @@ internal static class ChaosMenus
 {
     private const string ForceName = "tasks force";
 
-    // Field labels for parameters whose names are clear only within an action line.
-    private static readonly Dictionary<string, string> FieldNames = new(StringComparer.Ordinal)
-    {
-        ["for"] = "duration",
-        ["in"] = "starts in",
-        ["after"] = "expires after",
-        ["max"] = "hits at most",
-        ["to"] = "next leader",
-        ["gap"] = "time without a master",
-        ["down"] = "downtime",
-        ["detect"] = "detection time",
-        ["agents-back"] = "agents back after",
-        ["grace"] = "grace period",
-        ["next"] = "message to lose",
-        ["seq"] = "story number",
-        ["rate"] = "updates per second",
-        ["illegal"] = "also ended tasks",
-        ["silent"] = "without RESCIND",
-        ["revocable"] = "revocable resources",
-        ["error"] = "error text",
-        ["share"] = "share taken",
-    };
-
     // The defaults that a menu's entry tells, with the words before each value.
     private static readonly Dictionary<string, string> DefaultWords = new(StringComparer.Ordinal)
     {
@@ -37,7 +14,7 @@ internal static class ChaosMenus
         ["in"] = "starts in",
         ["for"] = "for",
         ["share"] = "takes",
-        ["next"] = "its next",
+        ["next"] = "loses the",
     };
 
     // With more targets than this, a menu opens without checking which actions are possible.
@@ -66,14 +43,26 @@ internal static class ChaosMenus
     public static string NounOf(TargetKind kind) => kind.ToString().ToLowerInvariant();
 
     /// <summary>Names one target or a group, and counts others.</summary>
-    public static string Describe(
-        string noun, IReadOnlyList<TargetKey> ids, ConsoleContext context) => ids switch
+    public static TargetNames NamesOf(
+        string noun, IReadOnlyList<TargetKey> ids, ConsoleContext context)
+    {
+        var kind = Enum.Parse<TargetKind>(noun, ignoreCase: true);
+        return ids switch
         {
-            TargetGroup { Group.Name: var name } => GroupNames.WithCount(name, ids.Count, noun),
-            [var only] when noun == NounOf(TargetKind.Task) =>
-                $"{noun} {context.LabelsOf([only.Id])[0].Text}",
-            [var only] => $"{noun} {ShortNames.Of(only.Id)}",
-            _ => $"{ids.Count:N0} {noun}s",
+            TargetGroup { Group.Name: var name } => TargetNames.OfGroup(kind, name, ids.Count),
+            [var only] => TargetNames.OfOne(kind, NameOf(kind, only, context)),
+            _ => TargetNames.OfSeveral(kind, ids.Count),
+        };
+    }
+
+    public static string NameOf(TargetKind kind, TargetKey key, ConsoleContext context) =>
+        kind switch
+        {
+            TargetKind.Task => context.LabelsOf([key.Id])[0].Text,
+            TargetKind.Framework when FindFramework(key.Id, context.View) is { } framework =>
+                ShortNames.Of(framework.Info.Name),
+            TargetKind.Offer => ShortNames.Of($"{ShortId.Of(key.Id)}"),
+            _ => ShortNames.Of(key.Id),
         };
 
     public static ChaosRequest RequestOf(
@@ -94,7 +83,7 @@ internal static class ChaosMenus
         var rare = byIsListed[true].Where(info => info.IsRare);
         var infos = usual.Concat(rare).ToArray();
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
-        var title = $"actions on {Describe(noun, ids, context)}";
+        var title = $"actions on {NamesOf(noun, ids, context).Long}";
         var usualCount = usual.Count();
         others = [FailoverEntryOf(context), .. others];
         MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
@@ -147,7 +136,7 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. States.Select(state => CreateEntry(state.Letter, state.State))];
         context.Check(entries);
         var selected = Array.FindIndex(entries, entry => entry.Title == lastState);
-        var title = $"fail or drop {Describe("task", ids, context)}";
+        var title = $"fail or drop {NamesOf("task", ids, context).Long}";
         return Fold(new(title, ActNote, entries) { First = selected }, UsualStates, context);
 
         MenuEntry CreateEntry(char letter, string state)
@@ -198,6 +187,17 @@ internal static class ChaosMenus
     {
         var info = ActionCatalogue.Infos.Single(action => action.Name == name);
         return FormOf(info, NoTargets, ids: [], context, firstValue: "");
+    }
+
+    /// <returns>Null if the name would not tell the framework from another.</returns>
+    private static FrameworkView? FindFramework(string id, ClusterView? view)
+    {
+        var found = view?.Frameworks.Concat(view.CompletedFrameworks)
+            .Concat(view.UnrecoveredFrameworks)
+            .FirstOrDefault(framework => framework.Id.Value == id);
+        var hasTwin = view?.Frameworks.Any(
+            other => other.Info.Name == found?.Info.Name && other.Id.Value != id);
+        return hasTwin is false ? found : null;
     }
 
     /// <summary>A menu that shows its first entries, and the others on request.</summary>
@@ -294,7 +294,7 @@ internal static class ChaosMenus
         }
 
         var deed = info.Title.TrimEnd('…');
-        var title = kind == NoTargets ? deed : $"{deed} · {Describe(kind, ids, context)}";
+        var title = kind == NoTargets ? deed : $"{deed} · {NamesOf(kind, ids, context).Long}";
         return new Form(title, fields, filled =>
         {
             var arguments = ArgumentsOf(parameters, filled);
@@ -312,9 +312,7 @@ internal static class ChaosMenus
     private static FormField FieldOf(ActionInfo info, ActionParameter parameter)
     {
         var hasReadableName = parameter.Name.Length > 1;
-        var name = hasReadableName
-            ? FieldNames.GetValueOrDefault(parameter.Name, parameter.Name.Replace('-', ' '))
-            : parameter.Help;
+        var name = hasReadableName ? FieldText.LabelOf(parameter.Name) : parameter.Help;
         var help = parameter.Help;
         if (parameter.Range is { } range)
         {
@@ -357,76 +355,4 @@ internal static class ChaosMenus
 
         return string.Join(' ', words);
     }
-}
-
-/// <summary>An action with its targets, fixed when the key was pressed.</summary>
-internal sealed record ChaosRequest(
-    ActionInfo Action, string Kind, IReadOnlyList<TargetKey> Targets, string Arguments)
-{
-    private const int NamesMax = 8;
-
-    // A lasting action on more tasks than this needs the same confirmation as an irreversible one.
-    private const int LastingMax = 10;
-
-    /// <summary>Title of the confirmation, such as <c>fail or drop task: FAILED</c>.</summary>
-    public string Title => Arguments.Length == 0
-        ? Action.Title
-        : $"{Action.Title.TrimEnd('…')}: {Arguments}";
-
-    /// <summary>Whether the damage is permanent, so that Enter alone must not confirm it.</summary>
-    public bool IsFinal => Action.Danger == Danger.Final
-        || (Action.Danger == Danger.Lasting && Targets.Count > LastingMax);
-
-    public string SubjectIn(ConsoleContext context)
-    {
-        if (Targets is TargetGroup or { Count: 1 })
-        {
-            return $"on {ChaosMenus.Describe(Kind, Targets, context)}";
-        }
-
-        if (Kind == ChaosMenus.NounOf(TargetKind.Task))
-        {
-            var tasks = context.LabelsOf([.. Targets.Select(key => key.Id)]);
-            return $"on {Targets.Count:N0} tasks: {TaskLabel.List(tasks, NamesMax)}";
-        }
-
-        var names = Targets.Take(NamesMax).Select(key => ShortNames.Of(key.Id));
-        var more = Targets.Count > NamesMax ? ", …" : "";
-        return $"on {Targets.Count:N0} {Kind}s: {string.Join(", ", names)}{more}";
-    }
-
-    public string Line =>
-        $"{Action.Name} {SelectorOf(Kind, Targets)} {Arguments}".TrimEnd();
-
-    /// <summary>Selectors of the targets: one, or one per framework if frameworks must be
-    /// named.</summary>
-    public static string SelectorOf(string kind, IReadOnlyList<TargetKey> targets)
-    {
-        if (targets is TargetGroup { Group.Condition: { } condition })
-        {
-            return $"{kind}({condition})";
-        }
-
-        var idsByFramework = targets.GroupBy(target => target.Framework, target => target.Id);
-        var selectors = idsByFramework.Select(ids => $"{kind}({MatchesOf(ids.Key, ids)})");
-        return string.Join(' ', selectors);
-    }
-
-    /// <summary>Quotes text unless it is plain, as IDs usually are.</summary>
-    public static string Quote(string text) =>
-        text.Length > 0 && text.All(IsPlain) ? text : QuotedText.Of(text);
-
-    private static string MatchesOf(string framework, IEnumerable<string> ids)
-    {
-        if (framework.Length == 0)
-        {
-            return string.Join(',', ids.Select(Quote));
-        }
-
-        var idMatches = string.Join(',', ids.Select(id => $"id={Quote(id)}"));
-        return $"{idMatches},framework={Quote(framework)}";
-    }
-
-    private static bool IsPlain(char character) =>
-        char.IsLetterOrDigit(character) || "-_.:/".Contains(character);
 }

@@ -162,7 +162,7 @@ internal static class ExpectationForm
         }
     }
 
-    private static void SetAndSave(string line, string? refusal, ConsoleContext context)
+    private static void SetAndSave(string line, ActionRefusal? refusal, ConsoleContext context)
     {
         if (refusal is not null)
         {

@@ -27,8 +27,8 @@ internal static class GlobalKeys
 
     private static KeyBinding[] ClusterKeys(ConsoleApp app) =>
     [
-        new(Undo, "u", "undoes the last action, as far as that is possible",
-            context => context.Act(context.UndoLine)),
+        new(Undo, "u", "undoes the newest action that still acts",
+            context => context.Act(UndoAction.Name)),
         new(ActiveChanges, "F",
             "lists outages, faults and ratios, with a key to end each",
             ActiveChangeMenu.Open),

@@ -1,22 +1,19 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The key that undoes all failures. The action <c>heal</c> leaves ratios and drains,
-/// which may be the setting of a whole run. So the console names them, and the next press ends
-/// them.</summary>
+/// <summary>The key that undoes all failures. The action <c>heal</c> leaves permanent ratios,
+/// drains and the framework's process alone, so the key ends them itself. A ratio of the
+/// configuration may be the setting of a whole run: the console names it, and the next press ends
+/// it.</summary>
 internal sealed class HealKey(ConsoleContext context)
 {
     public const string Name = "panic";
-    public const string Help = "undoes all failures; pressed again, also ends ratios and drains";
+    public const string Help = "undoes all failures; pressed again, also configured ratios";
 
-    private const string Done = "✓ failures undone";
-    private const int NamedMax = 3;
+    // What the press that awaits its answer has ended beside the heal, and what it has left.
+    private (ActiveChange[] Ended, ActiveChange[] Left)? _press;
 
-    // The echo of the last action, while that is a heal that has left something; else null.
-    private LastAction? _echo;
-
-    // What the last press has ended besides. A snapshot may still show it.
-    private ActiveChange[] _ended = [];
-    private bool _awaitsAnswer;
+    // Whether the last action was a press that has named what the next one ends.
+    private bool _hasNamedRest;
 
     public void Press()
     {
@@ -25,87 +22,50 @@ internal sealed class HealKey(ConsoleContext context)
             return;
         }
 
-        var isRepeated = _awaitsAnswer || _echo is not null;
-        var lasting = FindLasting().ToLookup(IsOfProcess);
-        _ended = isRepeated ? [.. lasting[false]] : [];
-        _echo = null;
-        _awaitsAnswer = true;
+        // A second press may come before a snapshot shows the effect of the first.
+        var endedLines = _press?.Ended.Select(change => change.LineBesideHeal) ?? [];
+        var changes = context.View?.ActiveChanges ?? [];
+        var endsConfigured = _hasNamedRest || _press is { Left: not [] };
+        var left = endsConfigured ? [] : changes.Where(IsConfigured).ToArray();
+        var ended = changes.Where(change => FindLine(change) is not null).ToArray();
 
         // The heal comes last, since a ratio may cause a failure until it is ended.
-        foreach (var change in lasting[true].Concat(_ended))
+        foreach (var line in ended.Select(FindLine).Except(endedLines).OfType<string>())
         {
-            context.Act(change.EndLine);
+            context.Act(line);
         }
 
+        _press = (ended, left);
         context.Act(HealAllAction.Name);
+
+        string? FindLine(ActiveChange change) =>
+            IsConfigured(change) && endsConfigured ? change.EndLine : change.LineBesideHeal;
     }
 
-    public void OnRefusal()
+    /// <param name="act">An action that was refused.</param>
+    public void OnRefusal(Intent.Act act)
     {
-        _awaitsAnswer = false;
-        _ended = [];
-    }
-
-    /// <returns>The echo to show for an action that has run.</returns>
-    public LastAction OnResult(LastAction echo, bool isHeal)
-    {
-        _echo = null;
-        if (!isHeal)
+        if (act.Line == HealAllAction.Name)
         {
-            return echo;
+            _press = null;
+        }
+    }
+
+    /// <param name="act">An action that has run.</param>
+    /// <returns>The answer to the whole press; null if the action's own answer is true.</returns>
+    public string? OnResult(Intent.Act act)
+    {
+        _hasNamedRest = false;
+        if (act.Line != HealAllAction.Name || _press is not var (ended, left))
+        {
+            return null;
         }
 
-        _awaitsAnswer = false;
-        if (FindRest() is not [] and var rest)
-        {
-            _echo = echo with { Effect = Describe(rest) };
-            return _echo;
-        }
-
-        var ended = _ended;
-        _ended = [];
-        return ended is [] ? echo : echo with { Effect = $"{Done}, and ended: {List(ended)}" };
+        _press = null;
+        _hasNamedRest = left is not [];
+        var key = context.KeyOf(Name, context.Everywhere);
+        return ended is [] && left is [] ? null : UndoText.OfAll(ended, left, key);
     }
 
-    /// <summary>Keeps the echo true, since the next press ends what it names.</summary>
-    public void Update()
-    {
-        if (_echo is null)
-        {
-            return;
-        }
-
-        var rest = FindRest();
-        var echo = _echo with { Effect = Describe(rest) };
-        var isOfThisCluster = context.LastAction is not null;
-        if (isOfThisCluster && echo != _echo)
-        {
-            context.Show(echo);
-        }
-
-        _echo = isOfThisCluster && rest is not [] ? echo : null;
-    }
-
-    /// <summary>The first press also brings back the framework's process.</summary>
-    private static bool IsOfProcess(ActiveChange change) =>
-        change.Kind == ActiveChangeKind.Scheduler;
-
-    private static string List(ActiveChange[] changes)
-    {
-        var named = string.Join(", ", changes.Take(NamedMax).Select(change => change.Text));
-        return changes.Length > NamedMax ? $"{named}, {changes.Length - NamedMax} more" : named;
-    }
-
-    private IEnumerable<ActiveChange> FindLasting() =>
-        (context.View?.ActiveChanges ?? []).Where(change => change.OutlastsHeal);
-
-    private ActiveChange[] FindRest() =>
-    [
-        .. FindLasting().Where(change => !IsOfProcess(change))
-            .ExceptBy(_ended.Select(change => change.EndLine), change => change.EndLine),
-    ];
-
-    private string Describe(ActiveChange[] rest) => rest is []
-        ? Done
-        : $"{Done}; press {context.KeyOf(Name, context.Everywhere)} again to end: {List(rest)}";
+    private static bool IsConfigured(ActiveChange change) => change.ConfiguredText is not null;
 }

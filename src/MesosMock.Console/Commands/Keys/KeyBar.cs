@@ -36,7 +36,27 @@ internal static class KeyBar
         new("quit", "quit"),
     ];
 
+    /// <summary>The undo key says what it would take back, if only the keys after it have to give
+    /// way for that.</summary>
     public static List<BarKey> Choose(ConsoleApp app, int width)
+    {
+        var plain = Choose(app, width, undoLabel: null);
+        if (app.Context is not { IsReadOnly: false, View.NextUndo.Label: var label })
+        {
+            return plain;
+        }
+
+        var telling = Choose(app, width, ShortId.Words(label));
+        return NamesUpToUndo(telling).SequenceEqual(NamesUpToUndo(plain))
+            && telling.Exists(key => key.Name == GlobalKeys.Undo)
+            ? telling
+            : plain;
+    }
+
+    private static IEnumerable<string> NamesUpToUndo(List<BarKey> bar) =>
+        bar.Select(key => key.Name).TakeWhile(name => name != GlobalKeys.Undo);
+
+    private static List<BarKey> Choose(ConsoleApp app, int width, string? undoLabel)
     {
         var all = app.Bindings;
         var keys = (
@@ -47,7 +67,8 @@ internal static class KeyBar
             where rank != KeyRank.Hidden
             from pressed in app.Context.Keys.KeysOf(binding, all).Take(1)
             let typed = key.MenuLetter is { } letter ? $"{pressed} {letter}" : pressed
-            select (Key: new BarKey(typed, key.Label, key.Name), Rank: rank, key.LongLabel))
+            let label = key.Name == GlobalKeys.Undo ? undoLabel ?? key.Label : key.Label
+            select (Key: new BarKey(typed, label, key.Name), Rank: rank, key.LongLabel))
             .ToList();
 
         // The first key has only one column before it.

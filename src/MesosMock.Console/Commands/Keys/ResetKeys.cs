@@ -40,7 +40,7 @@ internal static class ResetKeys
             lines.Add($"To export a test first, press Esc and then {export}.");
         }
 
-        context.Ask(ClusterActions.Reset, accept =>
+        context.Ask(new Intent.Act(ClusterActions.Reset), accept =>
             new Question("start a fresh cluster", string.Join('\n', lines), accept)
             {
                 IsFinal = true,

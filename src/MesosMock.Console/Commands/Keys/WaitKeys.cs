@@ -30,13 +30,13 @@ internal static class WaitKeys
         }
 
         var isOfRatio = wait.Change == ActiveChangeKind.Ratio && story.VerdictSoFar is not null;
-        var isLastAction = context.UndoableAction == story.Sequence;
-        if (!isLastAction && !view.ActiveChanges.Any(change => change.Kind == wait.Change))
+        var isNextUndo = view.NextUndo?.Sequence == story.Sequence;
+        if (!isNextUndo && !view.ActiveChanges.Any(change => change.Kind == wait.Change))
         {
             return null;
         }
 
-        var name = isLastAction ? GlobalKeys.Undo : GlobalKeys.ActiveChanges;
+        var name = isNextUndo ? GlobalKeys.Undo : GlobalKeys.ActiveChanges;
         var key = context.FindKey(name, context.Everywhere);
         if (wait.ReturningAgents > 0 && key is not null)
         {
@@ -46,7 +46,7 @@ internal static class WaitKeys
         }
 
         // An undo brings the earlier value back, which may be another ratio.
-        var verb = isLastAction && wait.Change == ActiveChangeKind.Ratio ? "undo" : "end";
+        var verb = isNextUndo && wait.Change == ActiveChangeKind.Ratio ? "undo" : "end";
         return Hint(key, isOfRatio ? $"{verb} the ratio" : $"{verb} it");
     }
 

@@ -131,7 +131,7 @@ internal sealed class AgentLine(
     }
 
     private void PutHead(TextLine head) =>
-        Put(BoardTarget.Of(agent), head, isAlarm: !IsWell && Condition != AgentCondition.Removed);
+        Put(BoardTarget.Of(agent), head, isAlarm: !IsWell && !agent.View.HasLeft);
 
     private string FitCondition(int room)
     {

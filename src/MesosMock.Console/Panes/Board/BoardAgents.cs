@@ -36,7 +36,7 @@ internal sealed class BoardAgents
                     Renew(place, agent);
                 }
             }
-            else if (agent.Status != AgentStatus.Removed)
+            else if (!agent.HasLeft)
             {
                 newcomers.Add(agent);
             }
@@ -59,7 +59,7 @@ internal sealed class BoardAgents
         }
 
         Troubled = [.. All.Where(agent => agent.Trouble != AgentTrouble.None)];
-        PresentCount = All.Count - Troubled.Count(one => one.View.Status == AgentStatus.Removed);
+        PresentCount = All.Count - Troubled.Count(one => one.View.HasLeft);
     }
 
     private static bool IsVacant(BoardAgent place, ClusterView view) =>
@@ -137,7 +137,7 @@ internal sealed class BoardAgents
             .ToDictionary();
 
         bool Stays(BoardAgent place) => view.FindAgent(place.View.Id) is { } agent
-            && (added.Count == 0 || agent.Status != AgentStatus.Removed);
+            && (added.Count == 0 || !agent.HasLeft);
     }
 
     private void AddDepartedTasks(ClusterView view)

@@ -128,7 +128,7 @@ internal sealed record BoardGroup(string Name, string Label, BoardAgent[] Agents
     /// <summary>The members that an action can hit.</summary>
     public AgentView[] Targets =>
     [
-        .. Agents.Select(agent => agent.View).Where(agent => agent.Status != AgentStatus.Removed),
+        .. Agents.Select(agent => agent.View).Where(agent => !agent.HasLeft),
     ];
 
     /// <summary>The name with the number of members, such as <c>rack r5 (40 agents)</c>.</summary>

@@ -40,6 +40,7 @@ internal sealed class AddAgents : ClusterAction
             added.Add(context.Simulator.Agents.Add(group));
         }
 
+        context.Details.Targets = TargetNames.Of(TargetKind.Agent, added, context);
         var names = Counts.Of(added, SelectorMatcher.ShortIdOf, "agent");
         return ActionOutcome.Done($"{names} added") with
         {
@@ -47,6 +48,7 @@ internal sealed class AddAgents : ClusterAction
                 [.. added.Select(agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value))],
             UndoAction = "agents remove " + SelectorWriter.Write(
                 TargetKind.Agent, added.Select(SelectorMatcher.ShortIdOf)),
+            Effects = [new(() => added.Exists(agent => agent.IsReachable))],
         };
     }
 }

@@ -3,8 +3,7 @@ namespace MesosMock.Simulation.Actions;
 internal sealed class AddFault : ClusterAction
 {
     public const string Target = "target";
-
-    private const string Id = "id";
+    public const string Id = "id";
 
     public override ActionInfo Info { get; } = new(
         "fault add",
@@ -48,7 +47,7 @@ internal sealed class AddFault : ClusterAction
         options = FaultDurations.PassOn(options, context.Arguments.Text(FaultDurations.For));
         if (FaultDurations.FindEarlyHealing(options) is { } problem)
         {
-            return ActionRefusal.Bad(problem);
+            return ActionRefusal.Bad(problem).With(new SentenceFacts.EndsTooEarly());
         }
 
         var facts = DescribeTargets(options, simulator);
@@ -63,13 +62,41 @@ internal sealed class AddFault : ClusterAction
         }
 
         var number = rule!.Number; // without a problem, the rule was added
+        Name(rule, context);
         var added = Describe(rule, context);
         return ActionOutcome.Done($"fault {number} {added}") with
         {
-            ShownEffect = $"{context.ShowRule(number)} {added}",
             Facts = (rule.FailedAgents ?? facts) with { RuleAdded = number },
             UndoAction = $"fault heal {number}",
+            Effects = [FaultAction.EffectOf(rule, endsByHealing: true)],
         };
+    }
+
+    private static void Name(FaultRule rule, ActionContext context)
+    {
+        var details = context.Details;
+        details.Targets = TargetNames.Of(rule);
+        rule.Name = FaultNames.Of(rule.Definition.Id, details.Targets.Short);
+        details.Name = rule.Name;
+        rule.FixedTargets = FindFixedTargets(rule);
+    }
+
+    /// <summary>A later target may have the name or the host of one that is gone, but not its id.
+    /// </summary>
+    private static IReadOnlyList<object> FindFixedTargets(FaultRule rule)
+    {
+        if (rule.Target is not { IsExact: true } selector
+            || selector.Kind is not (TargetKind.Agent or TargetKind.Framework))
+        {
+            return [];
+        }
+
+        var found = rule.Simulator.ActionTargets.Find(selector.Kind, selector);
+        var ids = found.Select(target => target is Agent agent
+            ? SelectorMatcher.ShortIdOf(agent)
+            : SelectorMatcher.ShortIdOf((Framework)target)).ToHashSet();
+        var names = selector.Names.Concat(selector.Fields.SelectMany(field => field.Globs));
+        return names.All(name => ids.Contains($"{ShortId.Of(name.Text)}")) ? found : [];
     }
 
     private static ActionFacts DescribeTargets(FaultOptions options, Simulator simulator)
@@ -84,8 +111,14 @@ internal sealed class AddFault : ClusterAction
             : ActionFacts.None;
     }
 
-    private static ActionRefusal Refuse(FaultProblem problem) => ActionRefusal.Unknown(
-        $"{problem.Key}: {problem.Message}", problem.Given ?? "", problem.Known ?? []);
+    private static ActionRefusal Refuse(FaultProblem problem)
+    {
+        var given = problem.Given ?? "";
+        var known = problem.Known ?? [];
+        var after = $": {problem.Message}{NearestName.Suggest(given, known)}";
+        return ActionRefusal.Invalid(
+            ActionSentence.OfField(problem.Key, after), NearestName.FindAll(given, known));
+    }
 
     /// <summary>The settings of the fault rule and of its fault, with the keys of a configuration
     /// file.</summary>
@@ -111,24 +144,26 @@ internal sealed class AddFault : ClusterAction
         var text = $"added: {RecordedTitles.Of(fault)}";
         if (options.Capacity == CapacityMode.Infinite && fault.NeedsFiniteCapacity is { } part)
         {
-            text += $"; {part} {FiniteCapacity.Hint}";
+            text += context.Remark(
+                new($"{part} {FiniteCapacity.Hint}", new SentenceFacts.InfiniteCapacity(part)));
         }
 
         if (fault.FindMissingRequirement(options) is { } requirement)
         {
-            text += $"; {requirement}";
+            text += context.Remark(requirement);
         }
 
         var isModeGiven = context.Arguments.Given.Contains(ActionNames.Mode.Name);
         if (isModeGiven && FaultRule.DescribeIgnoredMode(rule.Options) is { } note)
         {
-            text += $"; {note}";
+            text += context.Remark(
+                new(note, new SentenceFacts.OfField("mode", " does not limit this fault")));
         }
 
         if (!options.IsOfOlderRecord)
         {
             var ignored = IgnoredParameters.Find(rule.Options, options);
-            text += string.Concat(ignored.Select(sentence => $"; {sentence}"));
+            text += string.Concat(ignored.Select(context.Remark));
         }
 
         return text;

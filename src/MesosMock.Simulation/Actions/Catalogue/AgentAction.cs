@@ -7,9 +7,9 @@ internal sealed class AgentAction(ActionInfo info)
         info with { Targets = TargetKind.Agent }, agent => agent.Id.Value, NameOf)
 {
     public const string ReturnAfter = "return-after";
+    public const string Revocable = "revocable";
     private const string Grace = "grace";
     private const string MarkGone = "mark-gone";
-    private const string Revocable = "revocable";
     private const string None = "none";
 
     /// <summary>The actions on agents: failures, and operators' interventions.</summary>
@@ -22,7 +22,6 @@ internal sealed class AgentAction(ActionInfo info)
             + "after the detection time, and it never returns by itself.")
         {
             Role = ActionRole.AgentFailure,
-            UndoWarning = key => $"A killed agent stays down until you press {key} to undo this.",
             Parameters = [AgentParameters.Detect],
             Danger = Danger.Final,
             Undo = UndoKind.Healing,
@@ -30,15 +29,16 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "node down, node failure, host down, crash, stop, shutdown, kernel panic",
         })
         {
-            Refuse = (agent, context) => agent.Outage?.Kind == AgentOutageKind.Killed
-                ? $"agent {NameOf(agent)} {context.Words.IsDead}"
-                : RefuseEnded(agent),
+            Refuse = (agent, _) => agent.Outage?.Kind == AgentOutageKind.Killed
+                ? AgentRefusals.OfKilled(agent)
+                : AgentRefusals.OfEnded(agent),
             Forecast = ForecastKill,
-            Describe = (agents, _) => $"killed; {Affected(agents)}",
+            Describe = (agents, context) => $"killed; {Affected(agents, context)}",
             Act = (agent, context) => context.Simulator.AgentOutages.Kill(
                 agent,
                 AgentParameters.DetectionOf(context),
                 isExact: context.Arguments.Given.Contains(AgentParameters.Detect.Name)),
+            EffectOn = AgentEffects.OfOutage,
             UndoneBy = _ => "agents heal",
         },
         new(new ActionInfo(
@@ -63,16 +63,19 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "network partition, netsplit, cut off, disconnect, unplug, isolate node",
         })
         {
-            Refuse = (agent, _) => agent.IsReachable ? null : $"{DescribeState(agent)} already",
+            Refuse = (agent, _) => agent.IsReachable
+                ? null
+                : AgentRefusals.Already(agent, AgentCondition.Partitioned),
             Forecast = ForecastPartition,
             Describe = (agents, context) =>
             {
                 var end = context.Arguments.OptionalDistribution(ReturnAfter) is { } time
                     ? $"back in {time}"
                     : "for good";
-                return $"partitioned, {end}; {Affected(agents)}";
+                return $"partitioned, {end}; {Affected(agents, context)}";
             },
             Act = Partition,
+            EffectOn = AgentEffects.OfOutage,
             UndoneBy = _ => "agents heal",
         },
         new(new ActionInfo(
@@ -88,12 +91,14 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "agent upgrade, agent recovery, bounce",
         })
         {
-            Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
+            Refuse = (agent, _) => AgentRefusals.UnlessReachable(agent),
             Forecast = ForecastRestart,
             Describe = (agents, context) => "restarting, back in "
-                + $"{context.Arguments.Words(AgentParameters.Down.Name)}; {Affected(agents)}",
+                + $"{context.Arguments.Words(AgentParameters.Down.Name)}; "
+                + Affected(agents, context),
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.Restart(agent, AgentParameters.DownOf(context)),
+            EffectOn = AgentEffects.OfOutage,
             UndoneBy = _ => "agents heal",
         },
         new(new ActionInfo(
@@ -103,7 +108,6 @@ internal sealed class AgentAction(ActionInfo info)
             + "old agent is removed, and its tasks are lost.")
         {
             Role = ActionRole.AgentFailure,
-            StoryTitle = (targets, _) => $"give {targets} a new id",
             IsPermanent = true,
             IsRare = true,
             Parameters = [AgentParameters.Down],
@@ -113,10 +117,11 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "reimage, node replacement",
         })
         {
-            Refuse = RefuseStart,
+            Refuse = AgentRefusals.OfStart,
             Forecast = ForecastNewId,
             Describe = (agents, context) => "gone, back under a new id in "
-                + $"{context.Arguments.Words(AgentParameters.Down.Name)}; {Affected(agents)}",
+                + $"{context.Arguments.Words(AgentParameters.Down.Name)}; "
+                + Affected(agents, context),
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.LoseId(agent, AgentParameters.DownOf(context)),
         },
@@ -126,7 +131,6 @@ internal sealed class AgentAction(ActionInfo info)
             "Acts like MARK_AGENT_GONE: the agent's tasks are gone, and its id never returns.")
         {
             Role = ActionRole.AgentFailure,
-            StoryTitle = (targets, _) => $"mark {targets} as gone",
             IsPermanent = true,
             Danger = Danger.Final,
             Key = 'g',
@@ -134,9 +138,10 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "spot instance termination, preemption, decommission, scale in",
         })
         {
-            Refuse = (agent, _) => agent.IsPresent ? null : $"{DescribeState(agent)} already",
+            Refuse = (agent, _) =>
+                agent.IsPresent ? null : AgentRefusals.Already(agent, AgentCondition.Gone),
             Forecast = (agents, _) => ForecastGone(agents),
-            Describe = (agents, _) => $"marked gone; {Affected(agents)}",
+            Describe = (agents, context) => $"marked gone; {Affected(agents, context)}",
             Act = (agent, context) => context.Simulator.Agents.Losses.MarkGone(agent),
         }),
         OperatorAction.Of(new(new ActionInfo(
@@ -158,18 +163,20 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "eviction, evacuate node",
         })
         {
-            Refuse = (agent, context) => RefuseAbsent(agent) ?? RefuseScheduled(agent, context),
+            Refuse = (agent, context) =>
+                AgentRefusals.UnlessPresent(agent) ?? RefuseScheduled(agent, context),
             Forecast = (agents, _) => agents.All(agent => agent.IsReachable)
                 ? $"drains {Names(agents)}: {Offers(agents)} taken back, "
                     + $"{Counts.Of(TaskForecast.Living(agents).Count(), "task")} killed"
                 : null,
-            Describe = (agents, _) => $"draining; {Affected(agents)}",
+            Describe = (agents, context) => $"draining; {Affected(agents, context)}",
             Act = (agent, context) => context.Simulator.Agents.BeginDrain(
                 agent,
                 context.Arguments.OptionalDuration(Grace),
                 context.Arguments.Flag(MarkGone)),
+            EffectOn = AgentEffects.OfDrain,
             UndoneBy = context => context.Arguments.Flag(MarkGone) ? null : "agents reactivate",
-        }),
+        }, AgentCondition.Draining),
         OperatorAction.Of(new(new ActionInfo(
             "agents deactivate",
             "deactivate agent",
@@ -185,15 +192,16 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             Refuse = (agent, _) => agent.IsDeactivated
-                ? $"agent {NameOf(agent)} is deactivated already"
-                : RefuseAbsent(agent),
+                ? AgentRefusals.OfActive(agent, "deactivated")
+                : AgentRefusals.UnlessPresent(agent),
             Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)
                 ? $"offers {Names(agents)} to nobody: {Offers(agents)} taken back, tasks run on"
                 : null,
-            Describe = (agents, _) => $"deactivated; {Affected(agents)}",
+            Describe = (agents, context) => $"deactivated; {Affected(agents, context)}",
             Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: false),
+            EffectOn = AgentEffects.OfDeactivation,
             UndoneBy = _ => "agents reactivate",
-        }),
+        }, AgentCondition.Deactivated),
         OperatorAction.Of(new(new ActionInfo(
             "agents reactivate",
             "reactivate agent",
@@ -216,7 +224,7 @@ internal sealed class AgentAction(ActionInfo info)
                 ? $"offers {Names(agents)} again"
                 : null,
             Describe = (_, _) => "reactivated",
-            Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: true),
+            Act = Reactivate,
             UndoneBy = _ => "agents deactivate",
         }),
         new(new ActionInfo(
@@ -234,10 +242,10 @@ internal sealed class AgentAction(ActionInfo info)
             Keywords = "unregister node, scale down",
         })
         {
-            Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
+            Refuse = (agent, _) => AgentRefusals.UnlessReachable(agent),
             Forecast = (agents, _) => $"removes {Names(agents)}: "
                 + AgentForecast.OfLoss(agents, static _ => TaskState.Lost, "at once"),
-            Describe = (agents, _) => $"removed; {Affected(agents)}",
+            Describe = (agents, context) => $"removed; {Affected(agents, context)}",
             Act = (agent, context) => context.Simulator.Agents.Unregister(agent),
         },
     ];
@@ -267,7 +275,7 @@ internal sealed class AgentAction(ActionInfo info)
         Example = None,
     })
     {
-        Refuse = (agent, _) => agent.IsReachable ? null : DescribeState(agent),
+        Refuse = (agent, _) => AgentRefusals.UnlessReachable(agent),
         Forecast = (agents, context) =>
         {
             var resources = RevocableOf(context);
@@ -294,26 +302,10 @@ internal sealed class AgentAction(ActionInfo info)
         Danger = Danger.None,
         Key = 'h',
         Keywords = "heal, repair, bring back",
-        StoryTitle = (targets, _) => $"undo the failures of {targets}",
     })
     {
-        Heals = true,
         Refuse = RefuseHeal,
-        ActOnAll = (agents, context) =>
-        {
-            var remark = FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
-            if (MaintenanceAction.CallOff(agents, context.Simulator) is { } calledOff)
-            {
-                remark += $"; {calledOff}";
-            }
-
-            foreach (var agent in agents.Where(CanReturn))
-            {
-                context.Simulator.Agents.Return(agent);
-            }
-
-            return remark;
-        },
+        ActOnAll = (agents, context) => $"healed{HealAll(agents, context)}",
     };
 
     /// <summary>The actions that select offers but act on those offers' agents.</summary>
@@ -333,12 +325,13 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             Refuse = (agent, _) => agent.IsWithheld
-                ? $"agent {NameOf(agent)} is withheld already"
-                : RefuseAbsent(agent),
+                ? AgentRefusals.OfActive(agent, "withheld")
+                : AgentRefusals.UnlessPresent(agent),
             Forecast = (agents, _) =>
                 $"offers {Names(agents)} to nobody from now on; outstanding offers stay",
             Describe = (_, _) => "withheld",
             Act = (agent, _) => agent.IsWithheld = true,
+            EffectOn = (agent, _) => new(() => AgentEffects.IsThere(agent) && agent.IsWithheld),
             UndoneBy = _ => "offers release",
         },
         new(new ActionInfo(
@@ -385,7 +378,7 @@ internal sealed class AgentAction(ActionInfo info)
     protected override bool CanForecast(IReadOnlyList<Agent> targets) =>
         targets.Sum(agent => (long)agent.Tasks.Count) <= TaskForecast.TasksMax;
 
-    private static string? ForecastKill(IReadOnlyList<Agent> agents, ActionContext context)
+    private static ActionSentence? ForecastKill(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var timeout = context.Simulator.Options.AgentReregisterTimeout;
         var mayBeEarlier = AgentParameters.DetectionIfCertain(context) > timeout;
@@ -399,7 +392,8 @@ internal sealed class AgentAction(ActionInfo info)
         return $"kills {Names(agents)}: {losses}";
     }
 
-    private static string? ForecastPartition(IReadOnlyList<Agent> agents, ActionContext context)
+    private static ActionSentence? ForecastPartition(
+        IReadOnlyList<Agent> agents, ActionContext context)
     {
         var when = AgentForecast.WhenUnreachable(context);
         var losses = AgentForecast.OfLoss(agents, AgentForecast.UnreachableState, when);
@@ -436,14 +430,15 @@ internal sealed class AgentAction(ActionInfo info)
         simulator.AgentOutages.Partition(agent, detection, duration);
     }
 
-    private static string? ForecastRestart(IReadOnlyList<Agent> agents, ActionContext context)
+    private static ActionSentence? ForecastRestart(
+        IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
         var isBackInTime = context.Simulator.AgentOutages.AreBackInTime(agents, down);
         return isBackInTime ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}" : null;
     }
 
-    private static string? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)
+    private static ActionSentence? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
         var isBackInTime = context.Simulator.AgentOutages.AreBackInTime(agents, down);
@@ -456,7 +451,7 @@ internal sealed class AgentAction(ActionInfo info)
         return $"brings {Names(agents)} back under a new id: {losses}";
     }
 
-    private static string? ForecastGone(IReadOnlyList<Agent> agents)
+    private static ActionSentence? ForecastGone(IReadOnlyList<Agent> agents)
     {
         if (!agents.All(agent => agent.IsRegistered))
         {
@@ -468,12 +463,12 @@ internal sealed class AgentAction(ActionInfo info)
         return $"marks {Names(agents)} gone: {losses}";
     }
 
-    private static string? RefuseScheduled(Agent agent, ActionContext context) =>
+    private static ActionSentence? RefuseScheduled(Agent agent, ActionContext context) =>
         context.Simulator.Agents.MayDrain(agent)
             ? null
             : $"agent {NameOf(agent)} is part of a maintenance schedule";
 
-    private static string? RefuseHeal(Agent agent, ActionContext context)
+    private static ActionSentence? RefuseHeal(Agent agent, ActionContext context)
     {
         if (MaintenanceAction.HasWindow(agent, context.Simulator))
         {
@@ -482,11 +477,47 @@ internal sealed class AgentAction(ActionInfo info)
 
         if (!agent.IsPresent)
         {
-            return $"{DescribeState(agent)} for good";
+            return AgentRefusals.ForGood(agent);
         }
 
         var isWell = agent.IsReachable && !FaultsOf(context).Affects(FaultSubject.Of(agent));
-        return isWell ? $"agent {NameOf(agent)} is well already" : RefuseStart(agent, context);
+        return isWell ? AgentRefusals.OfWell(agent) : AgentRefusals.OfStart(agent, context);
+    }
+
+    /// <returns>The remarks after the effect.</returns>
+    private static string HealAll(IReadOnlyList<Agent> agents, ActionContext context)
+    {
+        var remark = FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
+        var endsWindows = context.Undone is null or { Info.SchedulesOutage: true };
+        if (endsWindows && MaintenanceAction.CallOff(agents, context.Simulator) is { } calledOff)
+        {
+            remark += $"; {calledOff}";
+            context.Details.AlsoEnded.Add($"maintenance of {context.Details.Targets.Short}");
+        }
+
+        if (context.Undone is { Info.SchedulesOutage: true })
+        {
+            return remark;
+        }
+
+        foreach (var agent in agents.Where(CanReturn))
+        {
+            context.Details.HasEndedOutage = true;
+            if (!context.TryTakeBack(agent))
+            {
+                AgentEffects.EndAllOutages(agent, context);
+            }
+        }
+
+        return remark;
+    }
+
+    private static void Reactivate(Agent agent, ActionContext context)
+    {
+        if (!context.TryTakeBack(agent))
+        {
+            context.Simulator.Agents.SetActive(agent, isActive: true);
+        }
     }
 
     private static string? CheckRevocable(string text)
@@ -511,42 +542,19 @@ internal sealed class AgentAction(ActionInfo info)
     public static string Names(IReadOnlyList<Agent> agents) =>
         Counts.Names(agents, NameOf, "agent");
 
-    private static string? RefuseAbsent(Agent agent) =>
-        agent.IsPresent ? null : DescribeState(agent);
-
-    /// <summary>Describes an agent's state, such as <c>agent S2 is unreachable</c>.</summary>
-    public static string DescribeState(Agent agent)
-    {
-        // An agent's absence matters more than its being drained or deactivated.
-        var states = SelectorMatcher.StatesOf(agent);
-        var state = agent.IsConnected ? states.First() : states.Last();
-        return $"agent {NameOf(agent)} is {state}";
-    }
-
-    /// <summary>Why an agent cannot come back now; null if it can.</summary>
-    public static string? RefuseStart(Agent agent, ActionContext context) =>
-        context.Simulator.Maintenance.IsDown(MaintenancePlan.MachineOf(agent))
-            ? $"the machine of agent {NameOf(agent)} is down for maintenance"
-            : RefuseEnded(agent) ?? RefuseStandIn(agent);
-
-    private static string? RefuseStandIn(Agent agent) => agent.AwaitsStandIn
-        ? $"the mesos-agent process of agent {NameOf(agent)} does not run; start or resume it"
-        : null;
-
-    /// <summary>Refuses an action on an agent that the master still lists, but that a new agent on
-    /// its host has replaced.</summary>
-    private static string? RefuseEnded(Agent agent) => agent.IsPresent && agent.IsReplaced
-        ? $"agent {NameOf(agent)} has come back under a new id"
-        : RefuseAbsent(agent);
-
     /// <summary>Counts the agents' offers as text, such as <c>2 offers</c>.</summary>
     private static string Offers(IEnumerable<Agent> agents) =>
         Counts.Of(agents.Sum(agent => agent.Offers.Count), "offer");
 
     /// <summary>Counts tasks and offers of the agents, before the action.</summary>
-    public static string Affected(IReadOnlyList<Agent> agents) =>
-        $"{Counts.Of(agents.Sum(agent => agent.Tasks.Count), "task")}, {Offers(agents)} affected";
+    public static string Affected(IReadOnlyList<Agent> agents, ActionContext context)
+    {
+        var details = context.Details;
+        details.Tasks = agents.Sum(agent => agent.Tasks.Count);
+        details.Offers = agents.Sum(agent => agent.Offers.Count);
+        return $"{Counts.Of(details.Tasks, "task")}, {Offers(agents)} affected";
+    }
 
     private static TargetFaults FaultsOf(ActionContext context) =>
-        new(context.Simulator, FaultTargetKind.Agent);
+        new(context, FaultTargetKind.Agent);
 }

@@ -29,7 +29,7 @@ internal static class AgentParameters
 
     /// <summary>A note if a partition is sure to end before the master detects it; else null.
     /// </summary>
-    public static string? DescribeLateDetection(ActionContext context)
+    public static ActionSentence? DescribeLateDetection(ActionContext context)
     {
         const string Unnoticed = "the agent is back before the master notices";
         if (context.Arguments.OptionalDistribution(AgentAction.ReturnAfter) is not { } absence
@@ -39,9 +39,12 @@ internal static class AgentParameters
             return null;
         }
 
+        var time = DurationText.Format(detection);
         return context.Arguments.Has(Detect.Name)
-            ? $"{Detect.Name} has no effect: {Unnoticed}"
-            : $"{Unnoticed}, which takes {DurationText.Format(detection)}; raise --return-after";
+            ? ActionSentence.OfField(Detect.Name, $" has no effect: {Unnoticed}")
+            : new(
+                $"{Unnoticed}, which takes {time}; raise --return-after",
+                new SentenceFacts.Unnoticed(time, AgentAction.ReturnAfter));
     }
 
     /// <summary>How long the master takes to detect the lost agent; null if that time is

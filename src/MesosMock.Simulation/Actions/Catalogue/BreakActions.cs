@@ -25,8 +25,9 @@ internal static class BreakActions
             Undo = UndoKind.Exact,
         })
         {
-            Refuse = context =>
-                context.Simulator.Breakpoints.IsStopped ? "time is stopped already" : null,
+            Refuse = context => context.Simulator.Breakpoints.IsStopped
+                ? new("time is stopped already") { Remedy = Remedy.ResumeTime }
+                : null,
             Act = Stop,
         },
         new(new ActionInfo(
@@ -92,17 +93,22 @@ internal static class BreakActions
     ];
 
     /// <summary>Describes the outcome of an attempt to resume a stopped cluster.</summary>
-    public static string DescribeGoingOn(ActionContext context, ActionWords words) =>
-        context.Simulator.Messages.NextStopped is { View: var next }
-            ? $"stopped again at {words.NameOf(next)}"
-            : "time goes on";
+    public static string DescribeGoingOn(ActionContext context)
+    {
+        var next = context.Simulator.Messages.NextStopped?.View;
+        context.Details.GoesOn = true;
+        context.Details.NextStop = next;
+        return next is null ? "time goes on" : $"stopped again at {next.Text} {next.Way}";
+    }
 
     private static ActionOutcome Stop(ActionContext context)
     {
-        context.Simulator.Breakpoints.Stop();
+        var breakpoints = context.Simulator.Breakpoints;
+        breakpoints.Stop();
         return ActionOutcome.Done("time is paused, and so are the framework's time limits") with
         {
             UndoAction = ResumeTime,
+            Effects = [new(() => breakpoints.IsStopped)],
         };
     }
 
@@ -115,16 +121,18 @@ internal static class BreakActions
         }
 
         var added = breakpoints.All[^1];
+        context.Details.Name = added.Title;
         var effect = $"breakpoint {added.Number} set at {added.Text}";
         if (added.IsMet)
         {
-            effect += "; that holds now, so it stops when it becomes true again";
+            effect += context.Remark("that holds now, so it stops when it becomes true again");
         }
 
         return ActionOutcome.Done(effect) with
         {
             UndoAction = added.View.ClearLine,
             Warning = added.FindWarning(),
+            Effects = [new(() => breakpoints.All.Contains(added))],
         };
     }
 
@@ -132,7 +140,7 @@ internal static class BreakActions
     {
         var next = context.Simulator.Messages.NextStopped!; // not refused
         var reply = context.Simulator.Messages.Send(next);
-        return MessageActions.Sent(next, "delivered", reply);
+        return MessageActions.Sent(next, "delivered", reply, context);
     }
 
     private static ActionOutcome Remove(ActionContext context)
@@ -140,15 +148,18 @@ internal static class BreakActions
         var breakpoints = context.Simulator.Breakpoints;
         var stoodAt = breakpoints.Current;
         var number = context.Arguments.OptionalInteger(Number);
+        context.Details.Name = breakpoints.All.FirstOrDefault(one => one.Number == number)?.Title
+            ?? "";
         var count = breakpoints.Remove(number);
+        context.Details.Count = count;
         var subject = number is null ? Counts.Of(count, "breakpoint") : $"breakpoint {number}";
         var effect = $"{subject} removed";
         return breakpoints.Current == stoodAt
             ? ActionOutcome.Done(effect)
-            : ActionOutcome.Done(words => $"{effect}; {DescribeGoingOn(context, words)}");
+            : ActionOutcome.Done($"{effect}; {DescribeGoingOn(context)}");
     }
 
-    private static string? RefuseMissing(ActionContext context)
+    private static ActionSentence? RefuseMissing(ActionContext context)
     {
         var all = context.Simulator.Breakpoints.All;
         if (context.Arguments.OptionalInteger(Number) is not { } number)

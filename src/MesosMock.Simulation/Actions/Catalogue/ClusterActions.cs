@@ -7,14 +7,14 @@ internal static class ClusterActions
 {
     public const string Reset = "cluster reset";
     public const string NoReset = "the program that runs this mock cannot replace its cluster";
+    public const string Gap = "gap";
+    public const string FileName = "file";
+    public const string Factor = "x";
 
-    private const string Gap = "gap";
     private const string To = "to";
     private const string Down = "down";
     private const string AgentsBack = "agents-back";
-    private const string FileName = "file";
     private const string Span = "d";
-    private const string Factor = "x";
 
     // At this quantile the last agent has usually re-registered, and the failover is over.
     private const double LastAgentQuantile = 0.9999;
@@ -27,7 +27,6 @@ internal static class ClusterActions
         + "the new master one by one.")
     {
         Role = ActionRole.Failure,
-        StoryTitle = (_, _) => "fail the master over",
         Parameters =
         [
             new(Gap, ParameterType.Duration, "time until a master answers") { Default = "5s" },
@@ -47,7 +46,7 @@ internal static class ClusterActions
         ],
         DescribeIgnored = context =>
             context.Arguments.Given.Contains(Down) && context.Simulator.Masters.Group.All.Count == 1
-                ? $"{Down} has no effect with one master"
+                ? ActionSentence.OfField(Down, " has no effect with one master")
                 : null,
         Undo = UndoKind.Healing,
         Key = 'f',
@@ -111,12 +110,10 @@ internal static class ClusterActions
             Keywords = "freeze, halt",
         })
         {
-            Refuse = context => context.Simulator.Clock.IsPaused ? "time is paused already" : null,
-            Act = context =>
-            {
-                context.Simulator.SetClock(context.Simulator.Clock with { IsPaused = true });
-                return ActionOutcome.Done("time is paused") with { UndoAction = "time resume" };
-            },
+            Refuse = context => context.Simulator.Clock.IsPaused
+                ? new("time is paused already") { Remedy = Remedy.ResumeTime }
+                : null,
+            Act = context => Pause(context.Simulator),
         },
         new(new ActionInfo(
             "time resume", "resume time", "Resumes simulated time at its previous speed.")
@@ -212,7 +209,8 @@ internal static class ClusterActions
         if (next is not null && !candidates.Contains(next))
         {
             var allowed = candidates.Length == 0 ? "none" : string.Join(", ", candidates);
-            return ActionRefusal.Bad($"{To}: master {next} is no follower; followers: {allowed}");
+            var reason = $": master {next} is no follower; followers: {allowed}";
+            return ActionRefusal.Invalid(ActionSentence.OfField(To, reason));
         }
 
         var parameters = $"gap={gap} agents_back={ActionLexer.Quote(back)}";
@@ -226,16 +224,26 @@ internal static class ClusterActions
         var line = string.Create(
             CultureInfo.InvariantCulture,
             $"fault add master.failover --for {ruleDuration.TotalSeconds:0.###}s {parameters}");
-        var outcome = context.Simulator.Actions.Run(line, context.Sequence);
-        var who = candidates.Length > 0 ? $"master {next ?? candidates[0]}" : "another master";
+        var outcome = context.Simulator.Actions.Run(line, context);
+        var leader = next ?? candidates.FirstOrDefault();
+        context.Details.NextLeader = leader;
+
+        // The remarks of the fault name its parameters, and the effect has none of them.
+        context.Details.Remarks.Clear();
+        var who = leader is null ? "another master" : $"master {leader}";
         return outcome.Refusal is null
-            ? outcome with
-            {
-                Effect = $"{who} leads in {gap}",
-                ShownEffect = $"no master for {gap}, then {who} leads",
-                IsShownBriefly = true,
-            }
+            ? outcome with { Effect = $"{who} leads in {gap}" }
             : outcome;
+    }
+
+    private static ActionOutcome Pause(Simulator simulator)
+    {
+        simulator.SetClock(simulator.Clock with { IsPaused = true });
+        return ActionOutcome.Done("time is paused") with
+        {
+            UndoAction = "time resume",
+            Effects = [new(() => simulator.Clock.IsPaused)],
+        };
     }
 
     private static ActionOutcome StartRecord(ActionContext context)
@@ -257,8 +265,11 @@ internal static class ClusterActions
         return ActionOutcome.Done($"the journal is recorded in {name}") with
         {
             UndoAction = "record stop",
-            IsInEffect = () => simulator.JournalRecord == name,
+            IsInEffect = Records,
+            Effects = [new(Records)],
         };
+
+        bool Records() => simulator.JournalRecord == name;
     }
 
     private static ActionOutcome StopRecord(ActionContext context)
@@ -273,7 +284,7 @@ internal static class ClusterActions
         var undoLine = breakpoints.IsStopped ? BreakActions.StopTime : "time pause";
         var wasAtBreakpoint = breakpoints.Current is not null;
         breakpoints.GoOn();
-        return ActionOutcome.Done(words => BreakActions.DescribeGoingOn(context, words)) with
+        return ActionOutcome.Done(BreakActions.DescribeGoingOn(context)) with
         {
             UndoAction = wasAtBreakpoint ? null : undoLine,
         };
@@ -306,12 +317,16 @@ internal static class ClusterActions
         var clock = context.Simulator.Clock;
         var speed = context.Arguments.Number(Factor);
         context.Simulator.SetClock(clock with { Speed = speed });
+        var isNewAndUnusual = speed is not 1 && !speed.Equals(clock.Speed);
         var runs = clock.IsPaused ? "time is paused, and goes on" : "time runs";
         return ActionOutcome.Done($"{runs} at {Text(speed)}x; was {Text(clock.Speed)}x") with
         {
             UndoAction = $"time speed {Text(clock.Speed)}",
-            IsInEffect = () => context.Simulator.Clock.Speed.Equals(speed),
+            IsInEffect = HasSpeed,
+            Effects = isNewAndUnusual ? [new(HasSpeed) { MayReturn = true }] : [],
         };
+
+        bool HasSpeed() => context.Simulator.Clock.Speed.Equals(speed);
     }
 
     private static string Text(double speed) => speed.ToString(CultureInfo.InvariantCulture);

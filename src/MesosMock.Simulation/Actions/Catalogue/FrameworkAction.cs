@@ -52,16 +52,13 @@ internal sealed class FrameworkAction(ActionInfo info)
         {
             Role = ActionRole.Failure,
             WithholdsOffers = true,
-            StoryTitle = (targets, _) => $"stop offers to {targets}",
             Parameters = [new(For, ParameterType.Duration, "time until offers resume")],
             Undo = UndoKind.Exact,
             Key = 'o',
             Keywords = "offer starvation, drought",
         })
         {
-            Refuse = (framework, _) => framework.IsStarved
-                ? $"framework {NameOf(framework)} is offered nothing already"
-                : null,
+            Refuse = (framework, _) => framework.IsStarved ? RefuseStarved(framework) : null,
             Forecast = (frameworks, _) =>
                 $"offers {Names(frameworks)} nothing new; outstanding offers stay",
             Describe = (_, context) => context.Arguments.OptionalDuration(For) is null
@@ -76,6 +73,7 @@ internal sealed class FrameworkAction(ActionInfo info)
                     context.Simulator.Timers.Set(end, context.Simulator.Now + span);
                 }
             },
+            EffectOn = EffectOfPause,
             UndoneBy = _ => "frameworks heal",
         },
         new(new ActionInfo(
@@ -84,7 +82,6 @@ internal sealed class FrameworkAction(ActionInfo info)
             "Sends an ERROR event and closes the stream, as a master does.")
         {
             Role = ActionRole.Failure,
-            StoryTitle = (targets, _) => $"send ERROR to {targets}:",
             IsRare = true,
             Parameters = [Required(Text, ParameterType.Text, "the message") with { IsRest = true }],
             Danger = Danger.Final,
@@ -115,7 +112,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         })
         {
             Forecast = ForecastRemoval,
-            Describe = (frameworks, _) => $"expired; {Ended(frameworks)}",
+            Describe = (frameworks, context) => $"expired; {Ended(frameworks, context)}",
             Act = (framework, context) =>
             {
                 context.Simulator.Frameworks.CloseStream(framework);
@@ -136,7 +133,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         })
         {
             Forecast = ForecastRemoval,
-            Describe = (frameworks, _) => $"removed; {Ended(frameworks)}",
+            Describe = (frameworks, context) => $"removed; {Ended(frameworks, context)}",
             Act = (framework, context) => context.Simulator.Frameworks.Remove(framework),
         },
         new(new ActionInfo(
@@ -147,23 +144,24 @@ internal sealed class FrameworkAction(ActionInfo info)
             Role = ActionRole.Repair,
             Danger = Danger.None,
             Key = 'h',
-            StoryTitle = (targets, _) => $"undo the failures of {targets}",
         })
         {
-            Heals = true,
             Refuse = (framework, context) =>
                 framework.IsStarved || FaultsOf(context).Affects(FaultSubject.Of(framework))
                     ? null
-                    : $"framework {NameOf(framework)} is well already",
+                    : new(
+                        $"framework {NameOf(framework)} is well already",
+                        new SentenceFacts.NoFailure(TargetKind.Framework, NameOf(framework))),
             ActOnAll = (frameworks, context) =>
             {
                 var remark = FaultsOf(context).Heal(frameworks.Select(FaultSubject.Of));
+                context.Details.HasEndedOutage = frameworks.Any(framework => framework.IsStarved);
                 foreach (var framework in frameworks)
                 {
                     ResumeOffers(framework, context.Simulator);
                 }
 
-                return remark;
+                return $"healed{remark}";
             },
         },
     ];
@@ -183,10 +181,25 @@ internal sealed class FrameworkAction(ActionInfo info)
     protected override string SelectorNameOf(Framework target) =>
         SelectorMatcher.ShortIdOf(target);
 
-    private static string? RefuseDisconnected(Framework framework, ActionContext context) =>
+    private static ActionSentence? RefuseDisconnected(Framework framework, ActionContext context) =>
         framework.IsConnected ? null : $"framework {NameOf(framework)} is not connected";
 
-    private static string ForecastDisconnect(
+    private static ActionSentence RefuseStarved(Framework framework) => new ActionSentence(
+        $"framework {NameOf(framework)} is offered nothing already",
+        new SentenceFacts.OffersWithheld(NameOf(framework))).OfActiveFailure();
+
+    private static ActionEffect EffectOfPause(Framework framework, ActionContext context)
+    {
+        var pause = framework.OfferPause;
+        var table = context.Simulator.FrameworkTable;
+        return new(() => framework.OfferPause == pause
+            && (table.IsKnown(framework) || table.Unrecovered.Contains(framework)))
+        {
+            End = _ => ResumeOffers(framework, context.Simulator),
+        };
+    }
+
+    private static ActionSentence ForecastDisconnect(
         IReadOnlyList<Framework> frameworks, ActionContext context)
     {
         var names = Names(frameworks);
@@ -206,7 +219,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         return $"disconnects {names}: {Killed(frameworks)} unless back in {timeout}";
     }
 
-    private static string ForecastRemoval(
+    private static ActionSentence ForecastRemoval(
         IReadOnlyList<Framework> frameworks, ActionContext context) =>
         $"removes {Names(frameworks)} for good: {Killed(frameworks)}";
 
@@ -222,13 +235,16 @@ internal sealed class FrameworkAction(ActionInfo info)
 
     /// <summary>A text such as <c>4 tasks killed</c>, whose count includes terminal tasks with
     /// unacknowledged updates.</summary>
-    private static string Ended(IEnumerable<Framework> frameworks) =>
-        TasksKilled(frameworks.Sum(framework => framework.Tasks.Count));
+    private static string Ended(IEnumerable<Framework> frameworks, ActionContext context)
+    {
+        context.Details.Tasks = frameworks.Sum(framework => framework.Tasks.Count);
+        return TasksKilled(context.Details.Tasks);
+    }
 
     private static string TasksKilled(int count) => $"{Counts.Of(count, "task")} killed";
 
     private static TargetFaults FaultsOf(ActionContext context) =>
-        new(context.Simulator, FaultTargetKind.Framework);
+        new(context, FaultTargetKind.Framework);
 
     private sealed class StarvationEnd(Framework framework) : Timer
     {

@@ -15,7 +15,6 @@ internal static class HealthActions
             + "consecutive_failures. A task without a health check is only reported as unhealthy.")
         {
             Role = ActionRole.Failure,
-            StoryTitle = (targets, _) => $"make {targets} unhealthy",
             IsRare = true,
             Key = 'i',
             Undo = UndoKind.Healing,
@@ -25,13 +24,14 @@ internal static class HealthActions
             Refuse = RefuseUnhealthy,
             Describe = (_, _) => "made unhealthy",
             Act = (task, context) => context.Simulator.TaskChecks.MakeUnhealthy(task),
+            EffectOn = (task, context) =>
+                new(() => context.Simulator.TaskChecks.IsMadeUnhealthy(task)),
             UndoneBy = _ => Healthy,
         },
         new(new ActionInfo(
             Healthy, "pass task's health check", "Undoes tasks unhealthy.")
         {
             Role = ActionRole.Repair,
-            StoryTitle = (targets, _) => $"make {targets} healthy",
             IsRare = true,
             Danger = Danger.None,
             Key = 'w',
@@ -39,23 +39,23 @@ internal static class HealthActions
         {
             Refuse = (task, context) => context.Simulator.TaskChecks.IsMadeUnhealthy(task)
                 ? null
-                : RefuseUnlessRunning(task, context.Words)
-                    ?? $"task {context.Words.NameOf(task)} was not made unhealthy",
+                : RefuseUnlessRunning(task)
+                    ?? ActionSentence.Of(task.Label, "was not made unhealthy"),
             Describe = (_, _) => "made healthy",
             Act = (task, context) => context.Simulator.TaskChecks.Heal(task),
         },
     ];
 
     /// <summary>Why a task's executor runs no checks now; null if it does.</summary>
-    public static string? RefuseUnlessRunning(ClusterTask task, ActionWords words) => task switch
+    public static ActionSentence? RefuseUnlessRunning(ClusterTask task) => task switch
     {
-        { Stage: not TaskStage.Running } => $"task {words.NameOf(task)} does not run",
-        { Kill: not null } => $"task {words.NameOf(task)} is being killed",
+        { Stage: not TaskStage.Running } => ActionSentence.Of(task.Label, "does not run"),
+        { Kill: not null } => ActionSentence.Of(task.Label, "is being killed"),
         _ => null,
     };
 
-    private static string? RefuseUnhealthy(ClusterTask task, ActionContext context) =>
+    private static ActionSentence? RefuseUnhealthy(ClusterTask task, ActionContext context) =>
         context.Simulator.TaskChecks.IsMadeUnhealthy(task)
-            ? $"task {context.Words.NameOf(task)} is unhealthy already"
-            : RefuseUnlessRunning(task, context.Words);
+            ? ActionSentence.Of(task.Label, "is unhealthy already").OfActiveFailure()
+            : RefuseUnlessRunning(task);
 }

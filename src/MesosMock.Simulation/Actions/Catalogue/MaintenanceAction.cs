@@ -17,9 +17,7 @@ internal static class MaintenanceAction
     {
         Role = ActionRole.AgentFailure,
         SchedulesOutage = true,
-        StoryTitle = (targets, _) => $"schedule maintenance of {targets}",
         IsRare = true,
-        UndoWarning = key => $"Press {key} to end the window; lost tasks stay lost.",
         Parameters =
         [
             new(In, ParameterType.Duration, "time until the machine goes down") { Default = "1m" },
@@ -33,6 +31,11 @@ internal static class MaintenanceAction
     {
         Refuse = Refuse,
         ActOnAll = Announce,
+        EffectOn = (agent, context) =>
+        {
+            var window = agent.WindowOfAction;
+            return new(() => agent.WindowOfAction == window && HasWindow(agent, context.Simulator));
+        },
         UndoneBy = _ => "agents heal",
     };
 
@@ -92,14 +95,14 @@ internal static class MaintenanceAction
     private static MachineId[] MachinesOf(IEnumerable<Agent> agents) =>
         [.. agents.DistinctBy(MachineKey.Of).Select(MaintenancePlan.MachineOf)];
 
-    private static string? Refuse(Agent agent, ActionContext context)
+    private static ActionSentence? Refuse(Agent agent, ActionContext context)
     {
         if (!context.Simulator.Masters.HasLeader)
         {
             return "no master leads, so none takes a schedule";
         }
 
-        if (AgentAction.RefuseStart(agent, context) is { } reason)
+        if (AgentRefusals.OfStart(agent, context) is { } reason)
         {
             return reason;
         }
@@ -114,7 +117,7 @@ internal static class MaintenanceAction
         var simulator = context.Simulator;
         var given = context.Arguments;
         var effect = $"scheduled to go down in {given.Words(In)} for {given.Words(For)}"
-            + DescribeAffected(agents, simulator);
+            + DescribeAffected(agents, context);
 
         var start = simulator.Now + given.Duration(In);
         var length = given.Duration(For);
@@ -133,14 +136,15 @@ internal static class MaintenanceAction
 
     /// <summary>Describes what the maintenance affects. Agents with the same host name and address
     /// count as one machine.</summary>
-    private static string DescribeAffected(IReadOnlyList<Agent> agents, Simulator simulator)
+    private static string DescribeAffected(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var machines = agents.Select(MachineKey.Of).ToHashSet();
-        var others = simulator.AgentTable.All
+        var others = context.Simulator.AgentTable.All
             .Where(agent => agent.IsRegistered && machines.Contains(MachineKey.Of(agent)))
             .Except(agents)
             .ToList();
-        var affected = AgentAction.Affected([.. agents, .. others]);
+        context.Details.AgentsOnSameMachine = others.Count;
+        var affected = AgentAction.Affected([.. agents, .. others], context);
         return others.Count == 0
             ? $"; {affected}"
             : $", with {Counts.Of(others.Count, "agent")} on the same machine; {affected}";

@@ -2,10 +2,10 @@ namespace MesosMock.Simulation.Actions;
 
 internal static class MessageActions
 {
-    private const int ListedMax = 50;
+    public const string Json = "json";
 
+    private const int ListedMax = 50;
     private const string Number = "number";
-    private const string Json = "json";
     private const string ForGood = "for-good";
 
     private static readonly ActionParameter NumberParameter = ClusterAction.Required(
@@ -23,7 +23,7 @@ internal static class MessageActions
             IsQuestion = true,
         })
         {
-            Act = context => ActionOutcome.Done(words => List(context, words)),
+            Act = context => ActionOutcome.Done(List(context)),
         },
         new(new ActionInfo(
             "messages send",
@@ -31,8 +31,6 @@ internal static class MessageActions
             "Delivers a held message, or the given JSON instead.")
         {
             Role = ActionRole.HeldMessage,
-            StoryTitle = (_, line) =>
-                line.Arguments.Given.Count > 1 ? "edit message" : "send message",
             Parameters =
             [
                 NumberParameter,
@@ -55,7 +53,6 @@ internal static class MessageActions
             + "loses retries until the fault is undone or the breakpoint is removed.")
         {
             Role = ActionRole.HeldMessage,
-            StoryTitle = (_, _) => "lose message",
             Parameters =
             [
                 NumberParameter,
@@ -72,14 +69,18 @@ internal static class MessageActions
 
     /// <summary>The outcome of delivering a held call or event, with the master's reply if it
     /// refused the call.</summary>
-    public static ActionOutcome Sent(HeldMessage held, string effect, CallReply reply)
+    public static ActionOutcome Sent(
+        HeldMessage held, string effect, CallReply reply, ActionContext context)
     {
-        var refused =
-            reply.IsSuccess ? "" : $"; the master refuses it: {reply.Status} {reply.Body}";
-        return Done(held, _ => effect + refused);
+        if (!reply.IsSuccess)
+        {
+            effect += context.Remark($"the master refuses it: {reply.Status} {reply.Body}");
+        }
+
+        return Done(held, effect, context);
     }
 
-    private static string List(ActionContext context, ActionWords words)
+    private static string List(ActionContext context)
     {
         var held = context.Simulator.Messages.Views;
         if (held.Count == 0)
@@ -87,8 +88,10 @@ internal static class MessageActions
             return "no messages are held";
         }
 
+        context.Details.Messages = [.. held.Take(ListedMax)];
+        context.Details.Count = held.Count;
         var lines = held.Take(ListedMax).Select(message =>
-            $"{message.Number} {words.NameOf(message)}, held "
+            $"{message.Number} {message.Text} {message.Way}, held "
             + SpanText.Rough(context.Simulator.Now - message.Since));
         var text = string.Join("; ", lines);
         if (held.Count > ListedMax)
@@ -113,7 +116,7 @@ internal static class MessageActions
         }
 
         var reply = context.Simulator.Messages.Send(held, changed);
-        return Sent(held, changed is null ? "sent on" : "sent on, changed", reply);
+        return Sent(held, changed is null ? "sent on" : "sent on, changed", reply, context);
     }
 
     private static ActionOutcome Drop(ActionContext context)
@@ -128,14 +131,15 @@ internal static class MessageActions
         }
 
         var isRetried = uuid is not null && !isForGood;
-        var retry = isRetried ? "; its agent sends it again" : "";
-        return Done(held, words => words.Dropped + retry);
+        var retry = isRetried ? context.Remark("its agent sends it again") : "";
+        return Done(held, $"dropped{retry}", context);
     }
 
-    private static string? DescribeNoRetries(ActionContext context) =>
+    private static ActionSentence? DescribeNoRetries(ActionContext context) =>
         context.Arguments.Flag(ForGood)
         && Find(context)?.View.Message is not TrafficMessage.ToScheduler { ResentUuid: not null }
-            ? $"{ForGood} has no effect, since nobody sends this message again"
+            ? ActionSentence.OfField(
+                ForGood, " has no effect, since nobody sends this message again")
             : null;
 
     private static void DropRetries(HeldMessage held, Protocol.Bytes uuid, Simulator simulator)
@@ -152,15 +156,17 @@ internal static class MessageActions
 
     /// <summary>The outcome of an action on a held call or event, with its framework as the
     /// target.</summary>
-    private static ActionOutcome Done(HeldMessage held, Func<ActionWords, string> describe) =>
-        ActionOutcome.Done(words => $"{words.NameOf(held.View)} {describe(words)}") with
+    private static ActionOutcome Done(HeldMessage held, string effect, ActionContext context)
+    {
+        context.Details.Messages = [held.View];
+        return ActionOutcome.Done($"{held.View.Text} {held.View.Way} {effect}") with
         {
             Touched = [new(TargetKind.Framework, held.Framework.Id.Value)],
         };
+    }
 
-    private static string? RefuseMissing(ActionContext context) => Find(context) is null
-        ? $"no message {context.Arguments.Integer(Number)} is held"
-        : null;
+    private static ActionSentence? RefuseMissing(ActionContext context) =>
+        Find(context) is null ? $"no message {context.Arguments.Integer(Number)} is held" : null;
 
     private static HeldMessage? Find(ActionContext context) =>
         context.Simulator.Messages.Find(context.Arguments.Integer(Number));

@@ -6,8 +6,8 @@ internal sealed class OfferAction(ActionInfo info)
         offer => offer.Id.Value,
         SelectorMatcher.ShortIdOf)
 {
-    private const string After = "after";
-    private const string Silent = "silent";
+    public const string After = "after";
+    public const string Silent = "silent";
 
     public static readonly OfferAction[] All =
     [

@@ -3,7 +3,9 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Lets an action that stands for an operator's call wait until a master leads.</summary>
 internal static class OperatorAction
 {
-    public static AgentAction Of(AgentAction call) => new(call.Info)
+    /// <param name="call">The action.</param>
+    /// <param name="coming">The condition that it gives an agent, if an undo can end that.</param>
+    public static AgentAction Of(AgentAction call, AgentCondition? coming = null) => new(call.Info)
     {
         // Do not refuse the action while an operator call for this agent still waits for a leader,
         // since that call may make the action possible.
@@ -13,9 +15,17 @@ internal static class OperatorAction
         Forecast = (agents, context) =>
             context.Simulator.Masters.HasLeader ? call.Forecast(agents, context) : null,
         Describe = (agents, context) =>
-            call.Describe(agents, context) + DescribeWait(context.Simulator),
-        Act = (agent, context) => context.Simulator.Masters.WaitingCalls.Make(
-            [agent], () => ActIfPossible(call, agent, context), context.Simulator),
+        {
+            context.Details.AwaitsLeader = !context.Simulator.Masters.HasLeader;
+            return call.Describe(agents, context) + DescribeWait(context.Simulator);
+        },
+        Act = (agent, context) =>
+        {
+            agent.ComingCondition = coming;
+            context.Simulator.Masters.WaitingCalls.Make(
+                [agent], () => ActIfPossible(call, agent, context), context.Simulator);
+        },
+        EffectOn = call.EffectOn,
         UndoneBy = call.UndoneBy,
     };
 
@@ -26,7 +36,8 @@ internal static class OperatorAction
 
     private static void ActIfPossible(AgentAction call, Agent agent, ActionContext context)
     {
-        if (call.Refuse(agent, context) is { } reason)
+        agent.ComingCondition = null;
+        if (call.Refuse(agent, context) is { Text: var reason })
         {
             context.Simulator.Warn($"Dropping the delayed action '{call.Info.Name}': {reason}");
             return;

@@ -53,12 +53,15 @@ internal static class ProcessActions
         })
         {
             Refuse = (task, context) =>
-                RefuseUnlessRunning(task, context) ?? RefuseIfPaused(task, context),
+                RefuseUnlessRunning(task, context) ?? RefuseIfPaused(task),
             ActOnAll = (tasks, context) => ForEachProcess(
                 tasks,
                 context,
                 "paused",
                 (host, process) => host.Pause(process, context.Arguments.OptionalDuration(For))),
+            EffectOn = (task, _) => new(
+                () => task.Process is { IsPaused: true, IsRunning: true }
+                    && !ForcedStates.IsOver(task)),
             UndoneBy = _ => Resume,
         },
         new(new ActionInfo(
@@ -71,7 +74,7 @@ internal static class ProcessActions
         })
         {
             Refuse = (task, context) =>
-                RefuseUnlessRunning(task, context) ?? RefuseUnlessPaused(task, context),
+                RefuseUnlessRunning(task, context) ?? RefuseUnlessPaused(task),
             ActOnAll = (tasks, context) =>
                 ForEachProcess(tasks, context, "resumed", (host, process) => host.Resume(process)),
         },
@@ -90,7 +93,7 @@ internal static class ProcessActions
         })
         {
             Refuse = (task, context) =>
-                RefuseUnlessRunning(task, context) ?? RefuseUnlessSubscribed(task, context),
+                RefuseUnlessRunning(task, context) ?? RefuseUnlessSubscribed(task),
             ActOnAll = (tasks, context) => ForEachProcess(
                 tasks,
                 context,
@@ -99,43 +102,45 @@ internal static class ProcessActions
         },
     ];
 
-    private static string? RefuseCrash(ClusterTask task, ActionContext context)
+    private static ActionSentence? RefuseCrash(ClusterTask task, ActionContext context)
     {
         if (task.Process is not null)
         {
             return context.Arguments.Has(ExitStatus)
-                ? $"task {context.Words.NameOf(task)} is real, so its process sets its exit status"
+                ? ActionSentence.Of(task.Label, "is real, so its process sets its exit status")
                 : RefuseUnlessRunning(task, context);
         }
 
         var hasSimulatedProcess = task.Stage is TaskStage.Starting or TaskStage.Running;
-        return hasSimulatedProcess ? null : $"task {context.Words.NameOf(task)} has no process";
+        return hasSimulatedProcess ? null : ActionSentence.Of(task.Label, "has no process");
     }
 
-    private static string? RefuseIfPaused(ClusterTask task, ActionContext context) =>
-        task.Process is { IsPaused: true } ? $"task {context.Words.NameOf(task)} is paused" : null;
-
-    private static string? RefuseUnlessPaused(ClusterTask task, ActionContext context) =>
+    private static ActionSentence? RefuseIfPaused(ClusterTask task) =>
         task.Process is { IsPaused: true }
-            ? null
-            : $"task {context.Words.NameOf(task)} is not paused";
-
-    private static string? RefuseUnlessSubscribed(ClusterTask task, ActionContext context) =>
-        task.Process?.Connection?.StreamId is null
-            ? $"task {context.Words.NameOf(task)} has no custom executor that is subscribed"
+            ? ActionSentence.Of(task.Label, "is paused").OfActiveFailure()
             : null;
 
-    private static string? RefuseUnlessRunning(ClusterTask task, ActionContext context)
+    private static ActionSentence? RefuseUnlessPaused(ClusterTask task) =>
+        task.Process is { IsPaused: true }
+            ? null
+            : ActionSentence.Of(task.Label, "is not paused");
+
+    private static ActionSentence? RefuseUnlessSubscribed(ClusterTask task) =>
+        task.Process?.Connection?.StreamId is null
+            ? ActionSentence.Of(task.Label, "has no custom executor that is subscribed")
+            : null;
+
+    private static ActionSentence? RefuseUnlessRunning(ClusterTask task, ActionContext context)
     {
         if (task.Process is not { } process)
         {
             return context.Simulator.Options.RunsTasks
-                ? $"task {context.Words.NameOf(task)} is simulated, so it has no process"
-                : $"task {context.Words.NameOf(task)} is simulated; real tasks need --run-tasks";
+                ? ActionSentence.Of(task.Label, "is simulated, so it has no process")
+                : ActionSentence.Of(task.Label, "is simulated; real tasks need --run-tasks");
         }
 
         var isRunning = process.IsRunning && process.Id is not null && !ForcedStates.IsOver(task);
-        return isRunning ? null : $"task {context.Words.NameOf(task)} has no process";
+        return isRunning ? null : ActionSentence.Of(task.Label, "has no process");
     }
 
     /// <summary>Applies an action once to each real process of the given tasks; tasks of one

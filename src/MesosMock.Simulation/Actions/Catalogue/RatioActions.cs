@@ -7,6 +7,9 @@ internal static class RatioLines
 {
     public const string Reset = "ratio reset";
 
+    public static readonly ActionSentence NoFile =
+        new("there is no configuration file to save to", new SentenceFacts.NoFile());
+
     public static readonly PlainAction[] Actions =
     [
         new(new ActionInfo(
@@ -32,7 +35,7 @@ internal static class RatioLines
             Needs = RunFeature.ConfigurationFile,
         })
         {
-            Refuse = context => context.Simulator.Options.HasFile ? null : context.Words.NoFile,
+            Refuse = context => context.Simulator.Options.HasFile ? null : NoFile,
             Act = Save,
         },
     ];
@@ -63,6 +66,7 @@ internal static class RatioLines
             return ActionOutcome.Unchanged("all ratios are as configured already");
         }
 
+        context.Details.Settings = new(changed, active, configured);
         return ActionOutcome.Done($"{Of(changed, configured)} as configured") with
         {
             UndoAction = "ratio set " + Of(changed, before) + EveryOption(intervals.Values.Max()),
@@ -126,25 +130,46 @@ internal sealed class SetRatios : ClusterAction
             }
         }
 
+        // An undo leaves alone what the user has changed since.
         var overrides = context.Simulator.SettingOverrides;
+        var undone = context.Undone?.Details.Settings;
+        if (undone is not null && changes.Exists(change => IsAsSet(change.Key, undone, overrides)))
+        {
+            changes.RemoveAll(change => !IsAsSet(change.Key, undone, overrides));
+        }
+
         var span = context.Arguments.OptionalDuration(For);
         var every = context.Arguments.OptionalDuration(Every);
         var invalid = ReadThen(context, changes, out var laterValues);
-        invalid ??= Check(overrides, changes, span) ?? CheckInterval(every, changes);
+        invalid ??= Check(overrides, changes, span);
+        invalid ??= undone is null ? CheckInterval(every, changes) : null;
         invalid ??= CheckCapacity(changes.Concat(laterValues), context.Simulator.Options);
-        if (invalid is not null)
-        {
-            return invalid;
-        }
+        return invalid ?? Set(changes, laterValues, context);
+    }
 
+    private static ActionOutcome Set(
+        List<SettingValue> changes, List<SettingValue> laterValues, ActionContext context)
+    {
+        var simulator = context.Simulator;
+        var overrides = simulator.SettingOverrides;
+        var span = context.Arguments.OptionalDuration(For);
+        var every = context.Arguments.OptionalDuration(Every);
         var keys = changes.ConvertAll(change => change.Key);
-        var before = RatioLines.Of(keys, overrides.Active);
+        var before = overrides.Active;
         var former = ValuesAfterUndo(overrides.Lasting, changes, laterValues);
-        var resumption = span is null ? WriteResumption(changes, context.Simulator) : null;
-        var formerEvery = RatioLines.EveryOption(keys.Max(overrides.LastingIntervalOf));
+        var resumption = span is null ? WriteResumption(changes, simulator) : null;
+        var intervals = keys.ToDictionary(key => key, overrides.LastingIntervalOf);
         var isAsBefore = changes.Concat(laterValues).All(change => IsIdle(change, overrides));
         overrides.Set(laterValues, span: null);
         overrides.Set(changes, span, every);
+        RestoreIntervals(changes, span, context);
+        context.Details.Settings = new(keys, before, overrides.Active)
+        {
+            Every = keys.Max(overrides.ActiveIntervalOf),
+            Length = span,
+            AfterUndo = former,
+            FormerIntervals = intervals,
+        };
 
         var pairs = changes.Select(change => $"{change.Key.Name}={change.Value}");
         var duration = span is null ? "" : $" for {context.Arguments.Words(For)}";
@@ -153,35 +178,73 @@ internal sealed class SetRatios : ClusterAction
             duration += $", also for services every {context.Arguments.Words(Every)}";
         }
 
+        var formerEvery = RatioLines.EveryOption(intervals.Values.Max());
         var undoArguments = resumption ?? (RatioLines.Of(keys, former) + formerEvery);
-        var effect = $"{string.Join(", ", pairs)}{duration}; was {before}";
-        return ActionOutcome.Done(AddNotes(effect, changes, context.Simulator)) with
+        var effect = $"{string.Join(", ", pairs)}{duration}; was {RatioLines.Of(keys, before)}";
+        var switchedOn = changes.Concat(laterValues).Where(SwitchesOn);
+        return ActionOutcome.Done(effect + DescribeIdle(changes, context)) with
         {
             Facts = new() { ChangesNothing = isAsBefore },
             UndoAction = $"ratio set {undoArguments}",
             IsInEffect = () => changes.Exists(IsActive) || laterValues.Exists(IsNewPermanentValue),
+            Effects = [.. switchedOn.Select(EffectOf)],
         };
 
         bool IsActive(SettingValue change) => HasValue(overrides.Active, change);
 
         bool IsNewPermanentValue(SettingValue change) =>
             HasValue(overrides.Lasting, change) && !HasValue(former, change);
+
+        // A value counts if the top line lists it, and an undo would change something.
+        bool SwitchesOn(SettingValue change) =>
+            !change.Key.IsUsual(change.Value, simulator.Options)
+            && (!HasValue(former, change)
+                || overrides.ActiveIntervalOf(change.Key) != intervals[change.Key]);
+
+        ActionEffect EffectOf(SettingValue change) =>
+            new(() => IsActive(change)) { MayReturn = true };
     }
 
-    /// <summary>Appends a note for each setting without effect. A setting that returns to its
-    /// configured value gets none.</summary>
-    private static string AddNotes(string effect, List<SettingValue> changes, Simulator simulator)
+    private static bool IsAsSet(
+        EmulationSetting key, SettingChange change, SettingOverrides overrides) =>
+        key.Read(overrides.Active) == key.Read(change.After);
+
+    /// <summary>The line of an undo has one interval for all its ratios, although only some of
+    /// them may have hit services.</summary>
+    private static void RestoreIntervals(
+        List<SettingValue> changes, TimeSpan? span, ActionContext context)
     {
+        if (span is not null || context.Undone?.Details.Settings is not { } undone)
+        {
+            return;
+        }
+
+        var overrides = context.Simulator.SettingOverrides;
+        foreach (var change in changes)
+        {
+            if (undone.FormerIntervals.TryGetValue(change.Key, out var interval)
+                && interval != overrides.LastingIntervalOf(change.Key))
+            {
+                overrides.Set([change], span: null, interval);
+            }
+        }
+    }
+
+    /// <summary>A remark for each setting without effect. A setting that returns to its configured
+    /// value gets none.</summary>
+    private static string DescribeIdle(List<SettingValue> changes, ActionContext context)
+    {
+        var simulator = context.Simulator;
         if (simulator.Options.IsOfOlderRecord)
         {
-            return effect;
+            return "";
         }
 
         var configured = EmulationValues.Of(simulator.Options);
         var changed = changes.Where(change => !HasValue(configured, change));
         var notes = IgnoredSettings.Find(
             [.. changed.Select(change => change.Key)], simulator.SettingOverrides.Active);
-        return string.Join("; ", notes.Prepend(effect));
+        return string.Concat(notes.Select(context.Remark));
     }
 
     /// <summary>A ratio above 0 is never idle, since setting it again begins a new story.</summary>
@@ -272,8 +335,8 @@ internal sealed class SetRatios : ClusterAction
 
         if (key.Parse(text) is not { } value)
         {
-            return ActionRefusal.Bad(
-                $"{key.Name}: \"{text}\" is not allowed; allowed: {key.Allowed}");
+            var reason = $": \"{text}\" is not allowed; allowed: {key.Allowed}";
+            return ActionRefusal.Invalid(ActionSentence.OfField(key.Name, reason));
         }
 
         if (changes.Any(change => change.Key == key))
@@ -296,7 +359,8 @@ internal sealed class SetRatios : ClusterAction
                 || HasValue(EmulationValues.Of(options), change);
             if (options.Capacity == CapacityMode.Infinite && !isReturn)
             {
-                return ActionRefusal.Impossible($"{change.Key.Name} {FiniteCapacity.Needed}");
+                return ActionRefusal.FromReason(
+                    ActionSentence.OfField(change.Key.Name, $" {FiniteCapacity.Needed}"));
             }
         }
 
@@ -307,10 +371,13 @@ internal sealed class SetRatios : ClusterAction
     {
         if (every is not null && !changes.Exists(change => change.Key.EndsTasks))
         {
-            return ActionRefusal.Bad("every needs a ratio that ends tasks, such as task_failed");
+            return ActionRefusal.Bad("every needs a ratio that ends tasks, such as task_failed")
+                .With(new SentenceFacts.OfField(Every, " needs a ratio that ends tasks"));
         }
 
-        return every < IntervalMin ? ActionRefusal.Bad("every must be at least 1s") : null;
+        return every < IntervalMin
+            ? ActionRefusal.Invalid(ActionSentence.OfField(Every, " must be at least 1s"))
+            : null;
     }
 
     private static ActionRefusal? Check(
@@ -323,10 +390,10 @@ internal sealed class SetRatios : ClusterAction
 
         var preview = overrides.Active.With(changes);
         var isTemporary = span is not null;
-        var moment = "";
-        if (preview.IsValid && !isTemporary)
+        var isLater = preview.IsValid && !isTemporary;
+        var moment = isLater ? "once the temporary values have ended, " : "";
+        if (isLater)
         {
-            moment = "once the temporary values have ended, ";
             preview = overrides.Lasting.With(changes);
         }
 
@@ -341,8 +408,10 @@ internal sealed class SetRatios : ClusterAction
             .Where(key => key.IsShare && key.IsOfAgents == isOfAgents && key.Share(preview) > 0)
             .Select(key => $"{key.Name} {key.Read(preview)}");
         var terms = string.Join(" + ", shares);
-        return ActionRefusal.Bad(string.Create(
+        var message = string.Create(
             CultureInfo.InvariantCulture,
-            $"{moment}the sum of {terms} is {sum:0.######}; allowed: at most 1"));
+            $"{moment}the sum of {terms} is {sum:0.######}; allowed: at most 1");
+        return ActionRefusal.Bad(message)
+            .With(new SentenceFacts.SumTooHigh(sum, isOfAgents, isLater));
     }
 }

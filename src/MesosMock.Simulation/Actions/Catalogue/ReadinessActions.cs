@@ -16,7 +16,6 @@ internal static class ReadinessActions
             + "running.")
         {
             Role = ActionRole.Failure,
-            StoryTitle = (targets, _) => $"make {targets} unready",
             IsRare = true,
             Parameters = [new(For, ParameterType.Duration, "time until it passes again")],
             Key = 'n',
@@ -24,25 +23,23 @@ internal static class ReadinessActions
             Keywords = "not ready, readiness probe",
         })
         {
-            Refuse = (task, context) =>
-                RefuseUnchecked(task, context.Words) ?? RefuseIfFailing(task, context.Words),
+            Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseIfFailing(task),
             Describe = (_, _) => "made unready",
             Act = (task, context) => context.Simulator.TaskChecks.CheckNow(
                 task, context.Simulator.Now + context.Arguments.OptionalDuration(For)),
+            EffectOn = (task, _) => new(() => CanMakeReady(task)),
             UndoneBy = _ => Ready,
         },
         new(new ActionInfo(
             Ready, "pass task's readiness check", "Lets the task's failing check pass.")
         {
             Role = ActionRole.Repair,
-            StoryTitle = (targets, _) => $"make {targets} ready",
             IsRare = true,
             Danger = Danger.None,
             Key = 'y',
         })
         {
-            Refuse = (task, context) =>
-                RefuseUnchecked(task, context.Words) ?? RefuseUnlessFailing(task, context.Words),
+            Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseUnlessFailing(task),
             Describe = (_, _) => "made ready",
             Act = (task, context) =>
                 context.Simulator.TaskChecks.CheckNow(task, context.Simulator.Now),
@@ -50,20 +47,22 @@ internal static class ReadinessActions
     ];
 
     public static bool CanMakeReady(ClusterTask task) =>
-        EmulatedCheck.HasFailed(task) && RefuseUnchecked(task, ActionWords.Recorded) is null;
+        EmulatedCheck.HasFailed(task) && RefuseUnchecked(task) is null;
 
-    private static string? RefuseUnchecked(ClusterTask task, ActionWords words) => task switch
+    private static ActionSentence? RefuseUnchecked(ClusterTask task) => task switch
     {
-        { Info.Check: null } => $"task {words.NameOf(task)} has no check",
-        { Process: not null } => $"task {words.NameOf(task)} is real, and so is its check",
-        _ => HealthActions.RefuseUnlessRunning(task, words),
+        { Info.Check: null } => ActionSentence.Of(task.Label, "has no check"),
+        { Process: not null } => ActionSentence.Of(task.Label, "is real, and so is its check"),
+        _ => HealthActions.RefuseUnlessRunning(task),
     };
 
-    private static string? RefuseIfFailing(ClusterTask task, ActionWords words) =>
-        EmulatedCheck.HasFailed(task) ? $"task {words.NameOf(task)} is unready already" : null;
+    private static ActionSentence? RefuseIfFailing(ClusterTask task) =>
+        EmulatedCheck.HasFailed(task)
+            ? ActionSentence.Of(task.Label, "is unready already").OfActiveFailure()
+            : null;
 
-    private static string? RefuseUnlessFailing(ClusterTask task, ActionWords words) =>
+    private static ActionSentence? RefuseUnlessFailing(ClusterTask task) =>
         EmulatedCheck.HasFailed(task)
             ? null
-            : $"the check of task {words.NameOf(task)} has not failed";
+            : ActionSentence.Around("the check of task ", task.Label, " has not failed");
 }

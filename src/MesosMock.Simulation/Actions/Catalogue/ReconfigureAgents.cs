@@ -56,7 +56,9 @@ internal static class ReconfigureAgents
             AgentParameters.Down,
         ],
         DescribeIgnored = context => StartOf(context) is { IsAdditive: true, ForgetsId: true }
-            ? $"{Policy} has no effect with {NewId}"
+            ? new(
+                $"{Policy} has no effect with {NewId}",
+                new SentenceFacts.OfField(Policy, " has no effect with a new id"))
             : null,
         Danger = Danger.Final,
         Key = 'c',
@@ -70,22 +72,23 @@ internal static class ReconfigureAgents
         Refuse = RefuseRestart,
         Forecast = ForecastRestart,
         Describe = (agents, context) =>
-            $"restarting, {Outcome(agents, context)}; {AgentAction.Affected(agents)}",
+            $"restarting, {Outcome(agents, context)}; {AgentAction.Affected(agents, context)}",
         Act = (agent, context) => context.Simulator.AgentOutages.Reconfigure(
             agent, StartOf(context), AgentParameters.DownOf(context)),
     };
 
     /// <summary>Why an agent cannot be restarted with new settings; null if it can. A lost host may
     /// be rebooted.</summary>
-    private static string? RefuseRestart(Agent agent, ActionContext context)
+    private static ActionSentence? RefuseRestart(Agent agent, ActionContext context)
     {
         var startsAfresh = context.Arguments.Flag(Reboot) || context.Arguments.Flag(NewId);
         return agent.IsReachable || startsAfresh
-            ? AgentAction.RefuseStart(agent, context)
-            : AgentAction.DescribeState(agent);
+            ? AgentRefusals.OfStart(agent, context)
+            : AgentRefusals.OfState(agent);
     }
 
-    private static string? ForecastRestart(IReadOnlyList<Agent> agents, ActionContext context)
+    private static ActionSentence? ForecastRestart(
+        IReadOnlyList<Agent> agents, ActionContext context)
     {
         if (!agents.All(agent => agent.IsReachable))
         {
@@ -130,40 +133,55 @@ internal static class ReconfigureAgents
     /// id</c>.</summary>
     private static string Outcome(IReadOnlyList<Agent> agents, ActionContext context)
     {
-        var start = StartOf(context);
-        var recoveries = RecoveriesOf(agents, start, context);
-        var refused = Array.FindIndex(recoveries, recovery => recovery.Refusal is not null);
-        if (refused >= 0)
+        var comeback = FindComeback(agents, context);
+        context.Details.Comeback = comeback;
+        if (comeback.Refusal is { } refusal)
         {
-            var count = recoveries.Count(recovery => recovery.Refusal is not null);
-            var who = agents.Count == 1 ? "it" : $"{count} of them";
-            return $"but {who} will refuse to start: {recoveries[refused].Refusal}"
-                + StartHint(agents[refused], start, context);
+            var who = agents.Count == 1 ? "it" : $"{comeback.Refusing} of them";
+            return $"but {who} will refuse to start: {refusal}{StartHint(comeback)}";
         }
 
         var back = $"back in {context.Arguments.Words(AgentParameters.Down.Name)}";
-        if (recoveries.All(recovery => recovery.KeepsId))
+        return comeback.KeepIds switch
         {
-            return $"{back} with the same id";
-        }
-
-        return recoveries.Any(recovery => recovery.KeepsId) ? back : $"{back} under a new id";
+            true => $"{back} with the same id",
+            false => $"{back} under a new id",
+            null => back,
+        };
     }
 
     /// <summary>Names the options that would let the agent start; empty for none.</summary>
-    private static string StartHint(Agent agent, AgentStart start, ActionContext context)
+    private static string StartHint(AgentComeback comeback) => comeback switch
     {
-        if (!Starts(start with { ForgetsId = true }))
+        { NewIdHelps: false } => "",
+        { AdditivePolicyHelps: true } =>
+            $" (--{Policy} {Additive}, --{Reboot} or --{NewId} lets it start)",
+        _ => $" (--{Reboot} or --{NewId} lets it start)",
+    };
+
+    private static AgentComeback FindComeback(IReadOnlyList<Agent> agents, ActionContext context)
+    {
+        var start = StartOf(context);
+        var recoveries = RecoveriesOf(agents, start, context);
+        var keepsId = recoveries[0].KeepsId;
+        var areAlike = recoveries.All(recovery => recovery.KeepsId == keepsId);
+        var comeback = new AgentComeback(areAlike ? keepsId : null);
+        var refused = Array.FindIndex(recoveries, recovery => recovery.Refusal is not null);
+        if (refused < 0)
         {
-            return "";
+            return comeback;
         }
 
-        return Starts(start with { IsAdditive = true })
-            ? $" (--{Policy} {Additive}, --{Reboot} or --{NewId} lets it start)"
-            : $" (--{Reboot} or --{NewId} lets it start)";
+        return comeback with
+        {
+            Refusing = recoveries.Count(recovery => recovery.Refusal is not null),
+            Refusal = recoveries[refused].Refusal,
+            NewIdHelps = Starts(start with { ForgetsId = true }),
+            AdditivePolicyHelps = Starts(start with { IsAdditive = true }),
+        };
 
         bool Starts(AgentStart other) =>
-            AgentRecovery.Of(agent, other, context.Simulator.Allocator).Refusal is null;
+            AgentRecovery.Of(agents[refused], other, context.Simulator.Allocator).Refusal is null;
     }
 
     private static AgentRecovery[] RecoveriesOf(

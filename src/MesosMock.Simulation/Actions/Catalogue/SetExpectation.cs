@@ -23,7 +23,7 @@ internal sealed class SetExpectation : ClusterAction
         Needs = RunFeature.ConfigurationFile,
     })
     {
-        Refuse = context => context.Simulator.Options.HasFile ? null : context.Words.NoFile,
+        Refuse = context => context.Simulator.Options.HasFile ? null : RatioLines.NoFile,
         Act = context =>
             context.Simulator.AskHost(new Effect.SaveExpectation(context.Simulator.Options.Changes))
             ?? ActionOutcome.Done("the changed values are in the configuration file"),
@@ -65,6 +65,7 @@ internal sealed class SetExpectation : ClusterAction
         // The replay of a record compares the answers, so an older record gets the older one.
         var namesImplied = hasSideEffect && !options.IsOfRecordUpTo8;
         var consequence = namesImplied ? $", and so {TextOf(implied)}" : "";
+        context.Details.Expected = namesImplied ? [.. values, .. implied] : values;
         return ActionOutcome.Done(TextOf(values) + consequence);
     }
 
@@ -86,8 +87,9 @@ internal sealed class SetExpectation : ClusterAction
 
             if (key.Type.Check(text) is { } error)
             {
-                return ActionRefusal.Bad(
-                    $"{key.Name}: {key.Type.Explain(error, text)}", key.Type.Nearest(text));
+                var reason = $": {key.Type.Explain(error, text)}";
+                return ActionRefusal.Bad(key.Name + reason, key.Type.Nearest(text))
+                    .With(new SentenceFacts.OfExpectation(key.Name, reason));
             }
 
             if (values.Exists(value => value.Key == key.Name))

@@ -5,8 +5,8 @@ internal sealed class ShortageAction : ClusterAction
     public const string Name = "resources shortage";
     public const string EndLine = $"{Name} 0";
     public const string Ended = "resource shortage ended";
+    public const string Share = "share";
 
-    private const string Share = "share";
     private const string For = "for";
 
     public override ActionInfo Info { get; } = new(
@@ -17,7 +17,6 @@ internal sealed class ShortageAction : ClusterAction
     {
         Role = ActionRole.Failure,
         WithholdsOffers = true,
-        StoryTitle = (_, _) => "resource shortage",
         Parameters =
         [
             new(Share, ParameterType.Text, "the share of each agent's resources, such as 90%")
@@ -29,7 +28,7 @@ internal sealed class ShortageAction : ClusterAction
             new(For, ParameterType.Duration, "time until they are back") { Default = "1m" },
         ],
         DescribeIgnored = context => IsEnd(context.Line) && context.Arguments.Given.Contains(For)
-            ? $"{For} has no effect with a share of 0"
+            ? ActionSentence.OfField(For, " has no effect with a share of 0")
             : null,
         Undo = UndoKind.Healing,
         Key = '%',
@@ -51,7 +50,7 @@ internal sealed class ShortageAction : ClusterAction
 
         if (context.Arguments.Duration(For) == TimeSpan.Zero)
         {
-            return ActionRefusal.Bad($"{For} must be above 0s");
+            return ActionRefusal.Invalid(ActionSentence.OfField(For, " must be above 0s"));
         }
 
         var endsNothing = IsEnd(context.Line)
@@ -71,6 +70,7 @@ internal sealed class ShortageAction : ClusterAction
 
         var shortage = new Shortage(share, context.Simulator.Now + context.Arguments.Duration(For));
         var rescinded = pressure.BeginShortage(shortage);
+        context.Details.Offers = rescinded;
         var effect = $"shortage of {shortage.Percent} for {context.Arguments.Words(For)}";
         if (rescinded > 0)
         {
@@ -80,7 +80,10 @@ internal sealed class ShortageAction : ClusterAction
         return ActionOutcome.Done($"{effect}; running tasks stay") with
         {
             UndoAction = EndLine,
-            IsInEffect = () => ReferenceEquals(pressure.Shortage, shortage),
+            IsInEffect = Lasts,
+            Effects = [new(Lasts)],
         };
+
+        bool Lasts() => ReferenceEquals(pressure.Shortage, shortage);
     }
 }

@@ -7,14 +7,14 @@ internal sealed class TaskAction(ActionInfo info)
     : TargetedAction<ClusterTask>(info with { Targets = TargetKind.Task }, NameOf, NameOf)
 {
     public const string ForceName = "tasks force";
+    public const string State = "state";
+    public const string Illegal = "illegal";
+    public const string Rate = "rate";
+    public const string After = "after";
 
     private const string Grace = "grace";
-    private const string State = "state";
     private const string Reason = "reason";
     private const string Message = "message";
-    private const string Illegal = "illegal";
-    private const string Rate = "rate";
-    private const string After = "after";
     private const string Text = "text";
 
     public static readonly TaskAction[] All =
@@ -25,12 +25,6 @@ internal sealed class TaskAction(ActionInfo info)
             "Sends a status update with the state that you choose. A terminal state ends the task.")
         {
             Role = ActionRole.Failure,
-            StoryTitle = (targets, line) => line.Arguments.State(State) switch
-            {
-                TaskState.Failed => $"fail {targets}",
-                TaskState.Dropped => $"drop {targets}",
-                var state => $"set {targets} to {EnumNames<TaskState>.ShortName(state)}",
-            },
             Parameters =
             [
                 Required(State, ParameterType.State, "the state, with or without TASK_") with
@@ -48,8 +42,7 @@ internal sealed class TaskAction(ActionInfo info)
             ],
             Danger = Danger.Lasting,
             Key = 'f',
-            WhyNoUndo = ActionWords.Recorded.StateIsSent,
-            ShownWhyNoUndo = ActionWords.Shown.StateIsSent,
+            WhyNoUndo = "the state is told",
             Keywords = "task failure, fail, crash, end",
             Example = "FAILED",
             Cases =
@@ -80,11 +73,9 @@ internal sealed class TaskAction(ActionInfo info)
             Keywords = "stop, end, terminate, SIGTERM",
         })
         {
-            Refuse = (task, context) => RefuseIfOver(task, context.Words)
-                ?? RefuseIfAwaited(task, context.Words)
-                ?? RefuseKill(task, context.Words),
+            Refuse = (task, _) => RefuseIfOver(task) ?? RefuseIfAwaited(task) ?? RefuseKill(task),
             Ends = _ => true,
-            Forecast = (tasks, context) => ForecastKill(tasks, context.Words),
+            Forecast = (tasks, _) => ForecastKill(tasks),
             Describe = (_, _) => "killed",
             Act = (task, context) => context.Simulator.TaskKills.KillWithin(
                 task,
@@ -96,7 +87,6 @@ internal sealed class TaskAction(ActionInfo info)
             "Sends a MESSAGE event from the task's executor, which must be a custom executor.")
         {
             Role = ActionRole.Adjustment,
-            StoryTitle = (targets, _) => $"send a message from {targets}:",
             IsRare = true,
             Parameters = [Required(Text, ParameterType.Text, "the data") with { IsRest = true }],
             Danger = Danger.None,
@@ -105,10 +95,8 @@ internal sealed class TaskAction(ActionInfo info)
             Keywords = "executor data",
         })
         {
-            Refuse = (task, context) =>
-                RefuseIfAwaited(task, context.Words) ?? RefuseMessage(task, context.Words),
-            Forecast = (tasks, context) =>
-                $"sends a message in the name of {Names(tasks, context.Words)}",
+            Refuse = (task, _) => RefuseIfAwaited(task) ?? RefuseMessage(task),
+            Forecast = (tasks, _) => Around("sends a message in the name of ", tasks, ""),
             Describe = (_, _) => "sent a message",
             Act = SendMessage,
         },
@@ -137,27 +125,30 @@ internal sealed class TaskAction(ActionInfo info)
         return dependsOnPlacement ? all.WithAgentsOfTasks() : all;
     }
 
-    protected override string ShownNameOf(ClusterTask target) => ActionWords.Shown.NameOf(target);
-
-    private static string? RefuseForce(ClusterTask task, ActionContext context)
+    private static ActionSentence? RefuseForce(ClusterTask task, ActionContext context)
     {
-        if (RefuseIfOver(task, context.Words) is { } over && !context.Arguments.Flag(Illegal))
+        if (RefuseIfOver(task) is { } over && !context.Arguments.Flag(Illegal))
         {
-            return $"{over}; another update breaks the protocol, which needs --illegal";
+            return over with
+            {
+                Text = $"{over.Text}; another update breaks the protocol, which needs --illegal",
+                Remedy = Remedy.AllowEndedTasks,
+            };
         }
 
         var state = context.Arguments.State(State);
         if (context.Simulator.Reasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
-            && RefuseIfAwaited(task, context.Words) is { } awaited)
+            && RefuseIfAwaited(task) is { } awaited)
         {
             return awaited;
         }
 
         var reason = context.Simulator.ForcedStates.Refuse(task, state);
-        return reason is null ? null : $"task {context.Words.NameOf(task)}: {reason}";
+        return reason is null ? null : ActionSentence.Around("task ", task.Label, $": {reason}");
     }
 
-    private static string? ForecastForce(IReadOnlyList<ClusterTask> tasks, ActionContext context)
+    private static ActionSentence? ForecastForce(
+        IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
         var state = context.Arguments.State(State);
         var reason = context.Arguments.Reason(Reason);
@@ -169,8 +160,7 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var delay = comesFromAgent ? DescribeDelay(tasks) : "";
-        var names = Names(tasks, context.Words);
-        return $"reports {names} as {EnumNames<TaskState>.Name(state)}{delay}";
+        return Around("reports ", tasks, $" as {EnumNames<TaskState>.Name(state)}{delay}");
     }
 
     private static string Force(IReadOnlyList<ClusterTask> tasks, ActionContext context)
@@ -206,40 +196,41 @@ internal sealed class TaskAction(ActionInfo info)
         return given.Text(Rate) is { } rate ? $"{effect} at {rate}" : effect;
     }
 
-    private static string? RefuseKill(ClusterTask task, ActionWords words)
+    private static ActionSentence? RefuseKill(ClusterTask task)
     {
         if (!task.Agent.IsReachable)
         {
-            return $"the agent of task {words.NameOf(task)} {words.IsAway}";
+            return RefuseAway(task);
         }
 
         if (task.Kill is not null)
         {
-            return $"task {words.NameOf(task)} is being killed already";
+            return ActionSentence.Of(task.Label, "is being killed already");
         }
 
         return task.Stage is TaskStage.Ended or TaskStage.TemporarilyLost
-            ? $"task {words.NameOf(task)} is not with its agent"
+            ? ActionSentence.Of(task.Label, "is not with its agent")
             : null;
     }
 
-    private static string? ForecastKill(IReadOnlyList<ClusterTask> tasks, ActionWords words)
+    private static ActionSentence? ForecastKill(IReadOnlyList<ClusterTask> tasks)
     {
         if (tasks.Any(task => task.Plan is { KilledAs: not TaskState.Killed }))
         {
             return null;
         }
 
-        var text = $"ends {Names(tasks, words)} as {EnumNames<TaskState>.Name(TaskState.Killed)}";
+        var end = $" as {EnumNames<TaskState>.Name(TaskState.Killed)}";
         var delay = DescribeDelay(tasks);
-        return delay.Length > 0 ? $"{text}, told{delay}" : text;
+        return Around("ends ", tasks, delay.Length > 0 ? $"{end}, told{delay}" : end);
     }
 
-    private static string? RefuseMessage(ClusterTask task, ActionWords words)
+    private static ActionSentence? RefuseMessage(ClusterTask task)
     {
         if (task.Executor is not { IsDefault: false } executor)
         {
-            return $"task {words.NameOf(task)} has an executor of Mesos, which sends no messages";
+            const string State = "has an executor of Mesos, which sends no messages";
+            return ActionSentence.Of(task.Label, State);
         }
 
         if (!executor.HadTask || executor.IsClosed)
@@ -249,7 +240,7 @@ internal sealed class TaskAction(ActionInfo info)
 
         if (!task.Agent.IsReachable)
         {
-            return $"the agent of task {words.NameOf(task)} {words.IsAway}";
+            return RefuseAway(task);
         }
 
         if (!task.Framework.IsConnected)
@@ -269,12 +260,18 @@ internal sealed class TaskAction(ActionInfo info)
 
     private static string NameOf(ClusterTask task) => task.Id.Value;
 
-    private static string Names(IReadOnlyList<ClusterTask> tasks, ActionWords words) =>
-        Counts.Names(tasks, words.NameOf, "task");
+    /// <summary>A sentence that names one task, or counts several.</summary>
+    private static ActionSentence Around(
+        string before, IReadOnlyList<ClusterTask> tasks, string after) => tasks is [var task]
+            ? ActionSentence.Around(before, task.Label, after)
+            : new($"{before}{Counts.Of(tasks.Count, "task")}{after}");
+
+    private static ActionSentence RefuseAway(ClusterTask task) => new(
+        $"the agent of task {NameOf(task)} is away", new SentenceFacts.AgentOfTaskAway(task.Label));
 
     /// <summary>The reason for refusing an action on a task that has ended; null if it has not
     /// ended.</summary>
-    private static string? RefuseIfOver(ClusterTask task, ActionWords words)
+    private static ActionSentence? RefuseIfOver(ClusterTask task)
     {
         if (!ForcedStates.IsOver(task))
         {
@@ -282,13 +279,17 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var state = task.State.IsTerminal() ? task.State : task.AgentState;
-        return $"task {words.NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}";
+        return new(
+            $"task {NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}",
+            new SentenceFacts.TaskEnded(task.Label, state));
     }
 
-    private static string? RefuseIfAwaited(ClusterTask task, ActionWords words) =>
+    private static ActionSentence? RefuseIfAwaited(ClusterTask task) =>
         task is { Place: TaskPlace.Completed, Agent.Status: AgentStatus.Awaited }
-            ? $"this needs the master, and the agent of task {words.NameOf(task)} has not "
-                + "registered again since the master failover"
+            ? ActionSentence.Around(
+                "this needs the master, and the agent of task ",
+                task.Label,
+                " has not registered again since the master failover")
             : null;
 
     /// <summary>The note that a task's new update is delayed until the framework acknowledges the

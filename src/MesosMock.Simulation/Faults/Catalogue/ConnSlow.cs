@@ -40,6 +40,8 @@ internal sealed class ConnSlow : Fault, IStreamFault
         Ignored = [IgnoredParameters.With(Dribble, bytes => bytes == 0, DribbleGap)],
     };
 
+    public override bool MayLinger => true;
+
     public override void Heal() => Simulator.Faults.Shapes.Clear(Rule);
 
     public void OnStream(Framework framework)

@@ -40,6 +40,8 @@ internal sealed class KillLost : UpdateFault, IKillFault
         ],
     };
 
+    public override bool MayLinger => _lostKills.Any(hit => StillActsOn(hit.Key, hit.Value.Value));
+
     public override Blocks BlocksNow(Framework framework)
     {
         if (Value(Then) != ThenKind.Never)
@@ -102,6 +104,17 @@ internal sealed class KillLost : UpdateFault, IKillFault
             && status.Reason != TaskStatusReason.Reconciliation;
         var isLost = mayBeLost && TaskOf(framework, status) is { } task && WasHit(task);
         return isLost ? EventVerdict.Drop : EventVerdict.Pass(message);
+    }
+
+    private bool StillActsOn(ClusterTask task, int lostKills)
+    {
+        if (Value(Answer) == AnswerKind.TerminalUpdateLost)
+        {
+            return task.Place != TaskPlace.Completed;
+        }
+
+        var losesNextKill = Value(Then) == ThenKind.Never || lostKills < Value(DropFirst);
+        return losesNextKill && task.Stage != TaskStage.Ended;
     }
 
     private bool WasHit(ClusterTask task) => _lostKills.TryGetValue(task, out _);

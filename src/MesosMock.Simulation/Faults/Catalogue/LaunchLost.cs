@@ -40,6 +40,8 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         CanStillAffect = _ => false,
     };
 
+    public override bool MayLinger => _lost.Any(lost => lost.Key.Stage != TaskStage.Ended);
+
     public override Blocks BlocksWhenFiring => Blocks.Launches;
 
     private enum RevealKind

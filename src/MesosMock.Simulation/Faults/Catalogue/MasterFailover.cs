@@ -71,6 +71,9 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
         || Simulator.Masters.IsRecovering
         || Simulator.AgentTable.All.Any(LeaderElection.IsAwaited);
 
+    public override bool IsSuperseded =>
+        Simulator.Masters.Term != _lastStartedTerm && _pendingRestarts.Count == 0;
+
     private enum Answer
     {
         NoLeader,

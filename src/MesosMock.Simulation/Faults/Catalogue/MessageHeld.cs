@@ -69,6 +69,8 @@ internal sealed class MessageHeld : Fault, IEventFault, ICallFault
         Parameters = [Types, Task],
     };
 
+    public override bool MayLinger => true;
+
     /// <summary>Whether a journal entry stands for a call or event that can be held.</summary>
     public static bool CanHold(in JournalEntry entry) =>
         entry.Kind is JournalKind.Call or JournalKind.Event && TypeNames.Contains(entry.Type);

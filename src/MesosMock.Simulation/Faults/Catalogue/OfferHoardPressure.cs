@@ -38,6 +38,8 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         NeedsFiniteCapacity = "its competitor",
     };
 
+    public override bool MayLinger => true;
+
     public override Blocks BlocksWhenFiring => _lifetimes.Blocks;
 
     public override void OnArmed()

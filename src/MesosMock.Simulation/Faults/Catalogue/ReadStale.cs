@@ -26,6 +26,8 @@ internal sealed class ReadStale : ReadFault
         Ignored = [.. IgnoredParameters.AfterHealing(RefreshInterval)],
     };
 
+    public override bool MayLinger => true;
+
     protected override TypedParameter<IReadOnlyList<string>> EndpointsParameter => ClusterEndpoints;
 
     public override void OnArmed() => Refresh();

@@ -28,6 +28,8 @@ internal sealed class SubscribeMute : Fault, IStreamFault
         Ignored = [.. IgnoredParameters.AfterHealing(SubscribedAfter)],
     };
 
+    public override bool MayLinger => _muted.Count > 0;
+
     public override Blocks BlocksWhenFiring => Blocks.All;
 
     private enum FirstKind

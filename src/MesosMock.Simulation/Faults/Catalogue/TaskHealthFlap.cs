@@ -25,6 +25,8 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
         AffectsReplacements = true,
     };
 
+    public override bool MayLinger => Rule.Held.Any(task => task.Stage != TaskStage.Ended);
+
     public override void Heal()
     {
         foreach (var task in Rule.Held)

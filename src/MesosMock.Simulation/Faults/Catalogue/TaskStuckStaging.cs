@@ -39,6 +39,8 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
         CanStillAffect = task => task.Stage < TaskStage.Running,
     };
 
+    public override bool MayLinger => _stuck.Any(task => task.Stage == Stage);
+
     public override Blocks BlocksWhenFiring => Blocks.Launches;
 
     private enum StageKind

@@ -47,6 +47,8 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
         Ignored = [.. IgnoredParameters.AfterHealing(Spacing)],
     };
 
+    public override bool MayLinger => _repeated.Count > 0;
+
     /// <summary>Whether the fault duplicates updates by losing their acknowledgements.</summary>
     private bool LosesAcknowledgements =>
         Value(AfterAck) && !Value(Stale) && Simulator.Options.RequireAcknowledgement;

@@ -35,6 +35,8 @@ internal sealed class UpdateReorder : UpdateFault
         Ignored = [.. IgnoredParameters.AfterHealing(AtMost)],
     };
 
+    public override bool MayLinger => _held.Count > 0;
+
     public override void Heal()
     {
         foreach (var held in _held.ToArray())

@@ -34,6 +34,8 @@ internal sealed class WireFragment : Fault, IStreamFault
         ],
     };
 
+    public override bool MayLinger => true;
+
     public override void Heal() => Simulator.Faults.Shapes.Clear(Rule);
 
     public void OnStream(Framework framework)

@@ -3,11 +3,12 @@ namespace MesosMock.Simulation.Faults;
 /// <summary>A fault that causes outages of agents; healing ends the remaining outages.</summary>
 internal abstract class AgentFault : Fault, IActiveFault
 {
-    private readonly List<Agent> _affected = [];
+    private readonly List<(Agent Agent, AgentOutage Outage)> _caused = [];
 
-    public IReadOnlyList<Agent> Affected => _affected;
+    /// <summary>The outages that the fault has caused, and that go on.</summary>
+    public IEnumerable<(Agent Agent, AgentOutage Outage)> Outages => _caused.Where(GoesOn);
 
-    public override bool MayLinger => _affected.Exists(agent => agent.Outage is not null);
+    public override bool MayLinger => _caused.Exists(GoesOn);
 
     public static bool CanFail(Agent agent) => agent is { IsReachable: true, Outage: null };
 
@@ -18,16 +19,12 @@ internal abstract class AgentFault : Fault, IActiveFault
 
     public override void Heal()
     {
-        foreach (var agent in _affected)
+        foreach (var (agent, outage) in Outages)
         {
-            // Nothing to heal if the outage is over or the agent is gone permanently.
-            if (agent is { IsPresent: true, Outage: not null })
-            {
-                Simulator.Agents.Return(agent);
-            }
+            Simulator.AgentOutages.TakeBack(agent, outage);
         }
 
-        _affected.Clear();
+        _caused.Clear();
     }
 
     public bool CanAct(in FaultSubject target) => target.Agent is { } agent && CanFail(agent);
@@ -37,10 +34,13 @@ internal abstract class AgentFault : Fault, IActiveFault
     public void Act(in FaultSubject target)
     {
         var agent = target.Agent!; // CanAct checked it
-        _affected.RemoveAll(affected => affected.Outage is null);
-        _affected.Add(agent);
+        _caused.RemoveAll(caused => !GoesOn(caused));
         Disrupt(agent, target);
+        _caused.Add((agent, agent.Outage!)); // each fault of this kind begins an outage
     }
 
     protected abstract void Disrupt(Agent agent, in FaultSubject subject);
+
+    private bool GoesOn((Agent Agent, AgentOutage Outage) caused) =>
+        Simulator.AgentOutages.GoesOn(caused.Agent, caused.Outage);
 }

@@ -18,7 +18,10 @@ internal abstract class Fault
     public virtual bool IsActing => false;
 
     /// <summary>Whether an earlier firing may still have an effect that healing ends.</summary>
-    public virtual bool MayLinger => this is not IActiveFault || IsActing;
+    public virtual bool MayLinger => IsActing;
+
+    /// <summary>Whether a later firing of another rule has taken the place of this one.</summary>
+    public virtual bool IsSuperseded => false;
 
     /// <summary>Whether the fault's timers still affect a framework, and will eventually
     /// end.</summary>

@@ -7,4 +7,9 @@ internal static class FaultNames
     /// </summary>
     public static string Of(string id) =>
         id == MasterFailover.Id ? "master failover" : $"fault {id}";
+
+    /// <param name="id">The fault's id.</param>
+    /// <param name="targets">The names of a rule's targets; empty for none.</param>
+    public static string Of(string id, string targets) =>
+        targets is "" ? Of(id) : $"{Of(id)} on {targets}";
 }

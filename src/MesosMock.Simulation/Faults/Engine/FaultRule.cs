@@ -40,11 +40,15 @@ internal sealed class FaultRule
         Fault.Rule = this;
         var isModeValid = TargetMode.TryParse(options.Mode, out _mode);
         Invariant.Holds(isModeValid);
+        Name = FaultNames.Of(definition.Id, ShortNames.Of(Target?.ToString() ?? ""));
         Key = $"fault.{definition.Id}.{number}";
         _schedule = new FaultSchedule(this);
     }
 
     public int Number { get; }
+
+    /// <summary>What screens call the rule, such as <c>black hole on S1</c>.</summary>
+    public string Name { get; set; }
 
     /// <summary>Whether the configuration has the rule, and not an action.</summary>
     public bool IsConfigured { get; init; }
@@ -72,6 +76,28 @@ internal sealed class FaultRule
     /// <summary>Whether the fault rule has fired for the last time, and has no remaining effect to
     /// undo.</summary>
     public bool HasRunOut => State == FaultState.Spent && _timers.Count == 0 && !Fault.MayLinger;
+
+    /// <summary>Whether the rule can still fire, or an earlier firing still has an effect that
+    /// healing would end.</summary>
+    public bool IsActive
+    {
+        get
+        {
+            if (IsOver || Options.Probability <= 0 || HasLostTargets)
+            {
+                return false;
+            }
+
+            var mayFire = State == FaultState.Armed || _forcedFirings > 0;
+            var hasSteps = Fault.HasStepsLeft && _timers.Any(timer => timer.Due != HealsAt);
+            var lingers = Fired > 0 && !Fault.IsSuperseded && (hasSteps || Fault.MayLinger);
+            return mayFire || lingers;
+        }
+    }
+
+    /// <summary>The agents or frameworks that the rule names by their ids, which nobody gets again;
+    /// empty for other targets.</summary>
+    public IReadOnlyList<object> FixedTargets { get; set; } = [];
 
     /// <summary>Whether the fault rule is armed, or an earlier firing still obstructs
     /// frameworks.</summary>
@@ -101,6 +127,10 @@ internal sealed class FaultRule
 
     private bool HasStarted =>
         State is FaultState.Armed or FaultState.Spent || _forcedFirings > 0 || Fired > 0;
+
+    private bool HasLostTargets => FixedTargets.Count > 0 && FixedTargets.All(target =>
+        target is Agent { IsPresent: false } or Agent { IsReplaced: true }
+            or Framework { UnregisteredAt: not null });
 
     /// <summary>A note if the fault rule's mode asks for one target but the rule may hit more; else
     /// null.</summary>
@@ -519,52 +549,6 @@ internal sealed class FaultRule
 
     private void Report(FaultMoment moment, string subject = "") =>
         Simulator.Emit(new Effect.Fault(Number, Definition.Id, moment, subject));
-}
-
-/// <summary>The state of a fault rule.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum FaultState
-{
-    /// <summary>The fault rule does nothing until it is armed or fired.</summary>
-    Disarmed,
-
-    /// <summary>The fault rule fires at its scheduled time, or on a matching call or
-    /// event.</summary>
-    Armed,
-
-    /// <summary>The fault rule has fired for the last time; its effects stay.</summary>
-    Spent,
-
-    /// <summary>The rule's effects are undone, and it does nothing more.</summary>
-    Healed,
-
-    /// <summary>The rule's duration is over, and it healed by itself.</summary>
-    Expired,
-}
-
-/// <summary>What happened to a fault rule.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum FaultMoment
-{
-    /// <summary>The fault rule was armed, and waits for its scheduled time or for a matching call
-    /// or event.</summary>
-    Armed,
-
-    /// <summary>The fault rule fired.</summary>
-    Fired,
-
-    /// <summary>The rule would have fired, but is a dry run.</summary>
-    WouldFire,
-
-    /// <summary>The fault rule was disarmed, and does nothing more until it is armed
-    /// again.</summary>
-    Disarmed,
-
-    /// <summary>The fault rule was healed, so its effects are undone.</summary>
-    Healed,
-
-    /// <summary>The rule's duration is over, and its effects are undone.</summary>
-    Expired,
 }
 
 /// <summary>A callback that a fault rule runs later; healing cancels it.</summary>

@@ -20,14 +20,15 @@ internal sealed record IgnoredParameters(
             IsBeyondHealing(time.TextIn(rule), rule) ? DescribeHealing(rule) : null));
 
     /// <summary>A sentence for each key that a valid rule states in vain.</summary>
-    public static IEnumerable<string> Find(FaultOptions rule, ClusterOptions cluster)
+    public static IEnumerable<ActionSentence> Find(FaultOptions rule, ClusterOptions cluster)
     {
         var fault = FaultCatalogue.Find(rule.Fault)!; // the rule is valid
         return FindOptions(rule, fault)
             .Concat(FindRepeated(rule))
             .Concat(FindOwn(rule, fault, cluster))
             .DistinctBy(ignored => ignored.Key)
-            .Select(ignored => $"{ignored.Key} has no effect {ignored.Cause}");
+            .Select(ignored =>
+                ActionSentence.OfField(ignored.Key, $" has no effect {ignored.Cause}"));
     }
 
     private static IEnumerable<(string Key, string Cause)> FindOptions(

@@ -24,13 +24,7 @@ internal static class Repairs
             _ => false,
         };
 
-    /// <summary>Whether a ratio is 0, or another setting is as configured.</summary>
-    private static bool IsUsual(string name, Simulator simulator)
-    {
-        var setting = EmulationSettings.Find(name);
-        var value = setting?.Read(simulator.SettingOverrides.Active);
-        return value is RatioValue.Share { Value: var share }
-            ? share == 0
-            : value == setting?.Read(EmulationValues.Of(simulator.Options));
-    }
+    private static bool IsUsual(string name, Simulator simulator) =>
+        EmulationSettings.Find(name) is not { } setting
+        || setting.IsUsual(setting.Read(simulator.SettingOverrides.Active), simulator.Options);
 }

@@ -285,12 +285,8 @@ internal sealed class StoryCause(Simulator simulator)
     private List<(Agent Agent, AgentOutage Outage)> FindOutages()
     {
         var ending = Rules.Where(rule => !rule.IsOver && rule.State != FaultState.Armed);
-        var ofRules =
-            from fault in ending.Select(rule => rule.Fault).OfType<AgentFault>()
-            from agent in fault.Affected
-            where agent.Outage is not null
-            select (agent, agent.Outage);
-        return [.. Outages, .. ofRules];
+        var faults = ending.Select(rule => rule.Fault).OfType<AgentFault>();
+        return [.. Outages, .. faults.SelectMany(fault => fault.Outages)];
     }
 
     private PlannedStep? FindReturn(List<(Agent Agent, AgentOutage Outage)> outages)

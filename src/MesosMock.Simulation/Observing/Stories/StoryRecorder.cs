@@ -233,7 +233,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         Effects.OnAction(result, own, repaired);
         if (repaired is not [])
         {
-            var title = new StoryTitle(action, result, simulator).Write();
+            var title = StorySteps.Keep(result.Title);
             _stories.AddRepair(repaired, result.Sequence, title, own).ForEach(Follow);
         }
 

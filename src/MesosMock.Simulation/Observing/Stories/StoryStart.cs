@@ -39,7 +39,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             StorySteps.Clip(result.Line),
             StorySteps.Clip(result.Effect))
         {
-            Title = new StoryTitle(action, result, simulator) { Rules = rules }.Write(),
+            Title = StorySteps.Keep(result.Title),
             Moment = moment,
             Kind = FindKind(),
             NeedsMessageChange = Role == ActionRole.HeldMessage,

@@ -127,6 +127,12 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
             Stretches = [new(SecondsOf(agent.JoinedAt), Phase.Well, LaneStates.Registered)],
         };
         var phase = state == LaneStates.Registered ? Phase.Well : Phase.Away;
+        if (agent is { IsReplaced: true, IsPresent: true })
+        {
+            // The master lists the old id for long, but its host is back.
+            phase = Phase.Ended;
+        }
+
         _agents.Remove(name);
         _agents.Add(name, Continue(lane, new(Now, phase, state)));
         if (_agents.Count > AgentsMax && _agents.First is { } oldest)

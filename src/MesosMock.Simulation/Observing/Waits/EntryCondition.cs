@@ -60,6 +60,17 @@ internal sealed class EntryCondition(
 
     public void Reset() => Count = 0;
 
+    /// <summary>Whether the condition counts calls or events, by no other fields than these.
+    /// </summary>
+    public bool IsMessageWithOnly(string[] allowed) =>
+        kind is JournalKind.Call or JournalKind.Event
+        && fields.All(pair => allowed.Contains(pair.Field))
+        && fields.DistinctBy(pair => pair.Field).Count() == fields.Count;
+
+    /// <returns>Null if the condition does not ask for that field.</returns>
+    public string? FindPattern(string field) =>
+        fields.Where(pair => pair.Field == field).Select(pair => pair.Glob.Text).FirstOrDefault();
+
     /// <summary>Counts a call or event if any of its tasks matches the wait condition.</summary>
     /// <param name="perTask">The message, once for each of its tasks.</param>
     public bool TryCount(IEnumerable<JournalEntry> perTask)

@@ -67,8 +67,8 @@ internal sealed class WarmUp
         PassTime();
 
         string[] lines = ["tasks force task(web) DROPPED"];
-        _cluster.Apply(new Command.Check(lines) { Words = ActionWords.Shown });
-        _cluster.Apply(new Command.Foretell(lines) { Words = ActionWords.Shown });
+        _cluster.Apply(new Command.Check(lines));
+        _cluster.Apply(new Command.Foretell(lines));
         _cluster.Apply(new Command.Act(lines[0]));
         PassTime();
     }

@@ -1,0 +1,223 @@
+namespace MesosMock.Simulation.Actions;
+
+internal sealed class UndoAction : ClusterAction
+{
+    public const string Name = "undo";
+
+    private const string IfLast = "if-last";
+    private const string Number = "seq";
+    private const string Nothing = "there is nothing to undo";
+    private const string NumberMissing = $"--{IfLast} needs the number of an action";
+
+    public override ActionInfo Info { get; } = new(
+        Name,
+        "undo",
+        "Undoes the last action, or the one with this number. If that fails, it says why, and the "
+        + "next undo takes the action before. Events that were already sent are not taken back.")
+    {
+        Role = ActionRole.Repair,
+        Parameters =
+        [
+            new(Number, ParameterType.Integer, "the action's number in the journal")
+            {
+                IsPositional = true,
+            },
+            new(
+                IfLast,
+                ParameterType.Flag,
+                "only if no other action has run since that one"),
+        ],
+        Danger = Danger.None,
+        Key = 'u',
+    };
+
+    /// <summary>With <c>--if-last</c>, the action is undone only if no other came after it.
+    /// </summary>
+    public override ActionRefusal? WhyNot(ActionContext context)
+    {
+        if (context.Arguments.OptionalInteger(Number) is not { } sequence)
+        {
+            return context.Arguments.Flag(IfLast) ? ActionRefusal.Bad(NumberMissing) : null;
+        }
+
+        var history = context.Simulator.Actions.History;
+        if (history.Find(sequence) is not { } found)
+        {
+            return ActionRefusal.Missing($"there is no action {sequence} to undo");
+        }
+
+        if (found.IsDone)
+        {
+            return ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself");
+        }
+
+        if (context.Arguments.Flag(IfLast) && history.FindNewer(sequence) is { } newer)
+        {
+            var reason = $"{newer.Result.Line} ({newer.Result.Sequence}) was done since "
+                + $"{found.Result.Line} ({sequence}); "
+                + $"undo {sequence} takes back that one all the same";
+            return ActionRefusal.Impossible(reason);
+        }
+
+        return Refuse(found, context);
+    }
+
+    /// <summary>Also checks that there is something to undo. A run finds that out itself, and then
+    /// says why.</summary>
+    public override ActionRefusal? Check(ActionContext context)
+    {
+        var candidates = context.Simulator.Actions.History.Undoable;
+        var hasCandidate =
+            context.Arguments.Has(Number) || candidates.Any(past => CanUndo(past, context));
+        return WhyNot(context) ?? (hasCandidate ? null : RefuseAll(last: null));
+    }
+
+    public override ActionOutcome Run(ActionContext context) =>
+        context.Arguments.OptionalInteger(Number) is { } sequence
+            ? Undo(context.Simulator.Actions.History.Find(sequence)!, context) // not refused
+            : UndoLast(context);
+
+    /// <summary>
+    /// Undoes the last action. If that is irreversible, this undo says so and only the next skips
+    /// it: a user who undoes a mistake does not expect an older action to change.
+    /// </summary>
+    private static ActionOutcome UndoLast(ActionContext context)
+    {
+        var refused = new List<PastAction>();
+        ActionRefusal? firstRefusal = null;
+        foreach (var past in context.Simulator.Actions.History.Undoable.ToArray())
+        {
+            if (firstRefusal is not null && CanUndo(past, context))
+            {
+                refused.ForEach(action => action.IsSkipped = true);
+                return ActionRefusal
+                    .Impossible($"{firstRefusal.Message}; undo again takes back {past.Result.Line}")
+                    .With(new SentenceFacts.UndoSkips(firstRefusal.Sentence, past.Result.Title));
+            }
+
+            var outcome = Undo(past, context);
+            if (outcome.Refusal is not { } refusal)
+            {
+                return outcome;
+            }
+
+            firstRefusal ??= refusal;
+            refused.Add(past);
+        }
+
+        return RefuseAll(firstRefusal);
+    }
+
+    /// <param name="last">Why the last action is not undone; null without an action.</param>
+    private static ActionRefusal RefuseAll(ActionRefusal? last) => ActionRefusal
+        .Impossible(last is null ? Nothing : $"{Nothing}: {last.Message}")
+        .With(new SentenceFacts.NothingToUndo(last?.Sentence));
+
+    /// <summary>A scenario undoes a failure by its number. It must go on if the framework has
+    /// rightly replaced the task that was unhealthy, unready or paused.</summary>
+    private static bool HasEndedWithTasks(PastAction past, ActionContext context)
+    {
+        var simulator = context.Simulator;
+        var isByNumber = context.Arguments.Has(Number) && !context.Arguments.Flag(IfLast);
+        var targets = past.Result.Touched;
+        return isByNumber && !simulator.Options.IsOfRecordUpTo8 && targets.Count > 0
+            && targets.All(target => target.Kind == TargetKind.Task && !Runs(target.Id));
+
+        bool Runs(string id) => simulator.FrameworkTable.Known.Any(framework =>
+            framework.Tasks.Find(new(id)) is { Stage: TaskStage.Running, Kill: null });
+    }
+
+    private static ActionOutcome Undo(PastAction past, ActionContext context)
+    {
+        if (Refuse(past, context) is { } refusal)
+        {
+            return refusal;
+        }
+
+        var line = past.Result.UndoAction!; // not refused, so not null
+        var outcome = context.Simulator.Actions.Run(line, context, past);
+        if (outcome.Refusal is not null && HasEndedWithTasks(past, context))
+        {
+            outcome = ActionOutcome.Unchanged("its tasks have ended");
+        }
+
+        if (outcome.Refusal is not null && FindHiddenEffects(past) is not [] and var hidden)
+        {
+            hidden.ForEach(end => end(context.Details));
+            outcome = ActionOutcome.Done("it has ended");
+        }
+
+        if (outcome.Refusal is { } impossible)
+        {
+            return RefuseForNow(past, impossible);
+        }
+
+        past.IsDone = true;
+        context.Details.Undone = past;
+        return ActionOutcome.Done($"undid {past.Result.Line}: {outcome.Effect}") with
+        {
+            Facts = new ActionFacts
+            {
+                UndoneLine = past.Result.Line,
+                NeedsSupervisor = outcome.Facts.NeedsSupervisor,
+                ChangesNothing = outcome.Facts.ChangesNothing,
+            },
+            Touched = outcome.Touched,
+        };
+    }
+
+    /// <summary>Why an action cannot be undone; null if no obstacle is known before the
+    /// attempt.</summary>
+    private static ActionRefusal? Refuse(PastAction past, ActionContext context)
+    {
+        var line = past.Result.Line;
+        if (past.Result.UndoAction is not { } undoLine)
+        {
+            var why = past.Info.WhyNoUndo is { } reason ? $": {reason}" : "";
+            return ActionRefusal.Impossible($"{line} cannot be undone{why}")
+                .With(new SentenceFacts.NoUndo(past.Info, past.Result.Title));
+        }
+
+        if (past.IsInEffect is not null && !past.IsInEffect())
+        {
+            return RefuseAsOver(past);
+        }
+
+        var refusalsByLine = context.Simulator.Actions.Check(undoLine);
+        if (refusalsByLine.Single() is { } refusal)
+        {
+            var isPossible = HasEndedWithTasks(past, context) || FindHiddenEffects(past) is not [];
+            return isPossible ? null : RefuseForNow(past, refusal);
+        }
+
+        // The undo line would only end what another action has done to the same targets.
+        return past.IsUndoneByTarget && !past.ActiveEffects.Any() ? RefuseAsOver(past) : null;
+    }
+
+    /// <summary>How to end the action's effects on frameworks that no selector finds, since a new
+    /// master does not know them yet.</summary>
+    private static List<Action<ActionDetails>> FindHiddenEffects(PastAction past) =>
+    [
+        .. past.ActiveEffects.Where(effect => effect.Target is Framework)
+            .Select(effect => effect.End)
+            .OfType<Action<ActionDetails>>(),
+    ];
+
+    private static ActionRefusal RefuseAsOver(PastAction past) =>
+        ActionRefusal.Impossible($"{past.Result.Line} is over already")
+            .With(new SentenceFacts.Over(past.Result.Title));
+
+    private static ActionRefusal RefuseForNow(PastAction past, ActionRefusal ofUndoLine)
+    {
+        var title = past.Result.Title;
+        SentenceFacts facts = past is { WasActive: true, IsActive: false }
+            ? new SentenceFacts.Over(title)
+            : new SentenceFacts.UndoRefused(title, ofUndoLine.Sentence);
+        return ActionRefusal
+            .Impossible($"{past.Result.Line} cannot be undone now: {ofUndoLine.Message}")
+            .With(facts);
+    }
+
+    private static bool CanUndo(PastAction past, ActionContext context) =>
+        Refuse(past, context) is null;
+}

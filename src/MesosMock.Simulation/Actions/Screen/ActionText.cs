@@ -1,0 +1,125 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>
+/// Words all that the console and the web page say about an action, from typed facts. The other
+/// classes of this folder are its parts. No text has the syntax of an action line, and all may
+/// change between versions.
+/// </summary>
+internal static class ActionText
+{
+    /// <summary>The title of an action's question and of its story, such as <c>partition agent S3
+    /// for 30s</c>.</summary>
+    public static string TitleOf(ParsedAction line, ActionDetails details)
+    {
+        if (details.Settings is { } change && line.Action is SetRatios)
+        {
+            return SettingText.TitleOf(change);
+        }
+
+        return DescribeDeed(line, details) + FieldText.DescribeGiven(line);
+    }
+
+    /// <summary>What a question says about the undo of an action that is hard to take back.
+    /// </summary>
+    /// <param name="action">The action.</param>
+    /// <param name="undoKey">The key or the button that undoes it.</param>
+    public static string WarnOf(ActionInfo action, string undoKey) => action switch
+    {
+        { Undo: UndoKind.None } => "This cannot be undone.",
+        { SchedulesOutage: true } => $"Press {undoKey} to end the window; lost tasks stay lost.",
+        { Name: "agents kill" } =>
+            $"A killed agent stays down until you press {undoKey} to undo this.",
+        _ => $"You can undo this with {undoKey}, but tasks that have ended do not return.",
+    };
+
+    /// <summary>The answer to an action that has just run, with its remarks.</summary>
+    public static string AnswerOf(
+        ParsedAction line, ActionDetails details, ActionOutcome outcome, Instant now)
+    {
+        List<string> parts = [AnswerText.Of(line, details, outcome, now)];
+        if (details is { AlsoEnded: not [], HasEndedOutage: true })
+        {
+            parts.Add($"ended, too: {List(details.AlsoEnded)}");
+        }
+
+        if (details.GoingOn is not [])
+        {
+            parts.Add($"still active: {List(details.GoingOn)}");
+        }
+
+        if (details.LeftOut > 0 && line.Action.Info.Role != ActionRole.Repair)
+        {
+            parts.Add($"{details.LeftOut:N0} left out");
+        }
+
+        // The fault behind a shortcut has parameters that the user has not seen.
+        var hasOnlyFields = line is { Action: FaultShortcut, Pairs: [] };
+        parts.AddRange(details.Remarks.Select(remark =>
+            hasOnlyFields && remark.Facts is SentenceFacts.OfField field
+                ? $"{FieldText.LabelOf(field.Name)} has no effect here"
+                : SentenceText.Of(remark)));
+        return string.Join("; ", parts);
+    }
+
+    /// <summary>The answer for a user, who may want to type the number of a typed rule next.
+    /// </summary>
+    public static string AnswerOf(ActionResult result, bool isTyped) =>
+        isTyped && result.Facts.RuleAdded is { } rule
+            ? $"{result.Answer} (fault {rule})"
+            : result.Answer;
+
+    /// <summary>Names a few things, and counts the rest.</summary>
+    public static string List(IReadOnlyList<string> names, string separator = ", ")
+    {
+        const int NamedMax = 3;
+        var named = string.Join(separator, names.Take(NamedMax));
+        return names.Count > NamedMax ? $"{named}{separator}{names.Count - NamedMax} more" : named;
+    }
+
+    private static string DescribeDeed(ParsedAction line, ActionDetails details)
+    {
+        var info = line.Action.Info;
+        var targets = details.Targets.Long;
+        var given = line.Arguments;
+        var verb = info.Name.Split(' ')[^1];
+        return info.Name switch
+        {
+            _ when line.Action is FaultShortcut => FaultShortcutText.TitleOf(line, details.Targets),
+            "agents new-id" => $"give {targets} a new id",
+            "agents gone" => $"mark {targets} as gone",
+            "agents maintenance" => $"schedule maintenance of {targets}",
+            "agents oversubscribe" => $"set the revocable resources of {targets}",
+            "agents add" => $"add {(targets is "" ? "agents" : targets)}",
+            "agents heal" or "frameworks heal" => $"undo the failures of {targets}",
+            TaskAction.ForceName => DescribeForce(given.State(TaskAction.State), targets),
+            "tasks message" => $"send a message from {targets}",
+            "tasks disconnect" => $"end the executor's stream of {targets}",
+            "tasks unready" or "tasks ready" or "tasks unhealthy" or "tasks healthy" =>
+                $"make {targets} {verb}",
+            "offers withhold" or "offers release" => $"{verb} the offers of {targets}",
+            ShortageAction.Name when ShortageAction.IsEnd(line) => "end the resource shortage",
+            ShortageAction.Name => $"resource shortage of {FieldText.PercentOf(line)}",
+            "frameworks reset" => $"reset the connection of {targets}",
+            "frameworks no-offers" => $"stop offers to {targets}",
+            "frameworks error" => $"send ERROR to {targets}",
+            "frameworks expire" => $"expire the failover timeout of {targets}",
+            "master failover" => "fail the master over",
+            "fault add" => $"add {details.Name}",
+            FaultAction.Heal => $"undo {details.Name}",
+            "fault arm" or "fault fire" or "fault disarm" => $"{verb} {details.Name}",
+            "messages send" => given.Has(MessageActions.Json) ? "edit message" : "send message",
+            BreakActions.Noun => $"break at {details.Name}",
+            _ when info.Targets is not null => $"{verb} {targets}",
+            _ => info.Title.TrimEnd('…'),
+        };
+    }
+
+    private static string DescribeForce(TaskState state, string targets) => state switch
+    {
+        TaskState.Failed => $"fail {targets}",
+        TaskState.Dropped => $"drop {targets}",
+        _ => $"set {targets} to {EnumNames<TaskState>.ShortName(state)}",
+    };
+}

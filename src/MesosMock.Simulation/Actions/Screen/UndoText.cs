@@ -1,0 +1,128 @@
+using System.Globalization;
+
+namespace MesosMock.Simulation.Actions;
+
+/// <summary>Says what an undo would do, and what it has done.</summary>
+internal static class UndoText
+{
+    public const string ShortageHasEnded = "the resource shortage has ended";
+    public const string RecordIsComplete = "the record is complete";
+
+    /// <summary>What the undo of an active action would do, such as <c>bring S3 back</c>.</summary>
+    public static string LabelOf(PastAction past)
+    {
+        var details = past.Details;
+        var names = NameActiveTargets(past).Short;
+        return past.Info.Name switch
+        {
+            "agents kill" or "agents partition" or "agents restart" => $"bring {names} back",
+            "agents drain" => $"end the drain of {names}",
+            "agents deactivate" => $"reactivate {names}",
+            "agents maintenance" => $"end the maintenance of {names}",
+            "agents add" => $"remove {names}",
+            "offers withhold" => $"offer {names} again",
+            "frameworks no-offers" => $"resume offers to {names}",
+            "tasks pause" => $"resume {names}",
+            "tasks unready" => $"make {names} ready",
+            HealthActions.Unhealthy => $"make {names} healthy",
+            ShortageAction.Name => "end the shortage",
+            SchedulerActions.Kill => "start the framework",
+            SchedulerActions.Pause => "resume the framework",
+            "master failover" => "end the failover",
+            "fault arm" => $"disarm {details.Name}",
+            "record start" => "stop the record",
+            "time pause" or BreakActions.StopTime => "resume time",
+            "time speed" =>
+                string.Create(CultureInfo.InvariantCulture, $"return to {details.Clock.Speed}x"),
+            BreakActions.Noun => "remove the breakpoint",
+            _ when details.Settings is { } change => SettingText.UndoLabelOf(change),
+            _ => $"end {details.Name}",
+        };
+    }
+
+    /// <param name="details">The facts of an undo that has just run.</param>
+    public static string AnswerOf(ActionDetails details)
+    {
+        var past = details.Undone!; // an undo has run
+        var targets = details.Targets.Count > 0 ? details.Targets : past.Details.Targets;
+        var names = targets.Short;
+        var are = targets.Verb("is", "are");
+        var still = details.StillIn is { } condition ? AgentConditions.WordOf(condition) : null;
+        var but = $"but {(targets.Count == 1 ? "it is" : "some are")} still {still}";
+        return past.Info.Name switch
+        {
+            "agents kill" when still is not null => $"the kill of {names} is undone, {but}",
+            "agents partition" when still is not null =>
+                $"the partition of {names} has ended, {but}",
+            "agents restart" when still is not null => $"the restart of {names} has ended, {but}",
+            "agents drain" when still is not null => $"the drain of {names} has ended, {but}",
+            "agents deactivate" when still is not null =>
+                $"the deactivation of {names} has ended, {but}",
+            "agents kill" or "agents partition" or "agents restart" => DescribeReturn(targets),
+            "agents drain" or "agents deactivate" => $"{names} {are} active again",
+            "agents reactivate" => $"{names} {are} deactivated again",
+            "agents maintenance" => $"the maintenance of {names} has ended",
+            "agents add" => $"{names} {are} removed again",
+            "offers withhold" => DescribeOffersFrom(targets),
+            "offers release" => $"no new offers from {targets.Long}",
+            "frameworks no-offers" => DescribeOffersTo(targets),
+            "tasks pause" => $"{names} {targets.Verb("runs", "run")} again",
+            "tasks unready" => $"{names} {are} ready again",
+            HealthActions.Unhealthy => $"{names} {are} healthy again",
+            ShortageAction.Name => ShortageHasEnded,
+            SchedulerActions.Kill => "the framework's process starts again",
+            SchedulerActions.Pause => "the framework's process goes on",
+            "master failover" => "the failover has ended: a master leads",
+            "fault arm" => $"disarmed: {details.Name}",
+            "fault disarm" => $"armed: {details.Name}",
+            "record start" => RecordIsComplete,
+            "time pause" or BreakActions.StopTime => AnswerText.OfGoingOn(details),
+            BreakActions.ResumeTime => "time is paused again",
+            "time speed" => AnswerText.DescribeSpeed(past.Details.Clock.Speed, details),
+            BreakActions.Noun => DescribeRemovedBreakpoint(details),
+            _ when details.Settings is { } change => SettingText.AnswerOf(change),
+            _ => $"ended: {details.Name}",
+        };
+    }
+
+    /// <summary>The answer of the key that undoes all failures.</summary>
+    /// <param name="ended">What it has ended besides what <c>heal</c> ends.</param>
+    /// <param name="left">The ratios of the configuration, which it has left.</param>
+    /// <param name="key">That key.</param>
+    public static string OfAll(ActiveChange[] ended, ActiveChange[] left, string key)
+    {
+        // A changed ratio is back at its configured value, which the last snapshot does not show.
+        var names = left.Select(change => change.ConfiguredText).OfType<string>();
+        return left is []
+            ? $"failures undone, and ended: {ActionText.List([.. ended.Select(one => one.Text)])}"
+            : $"failures undone; press {key} again to end: {ActionText.List([.. names])}";
+    }
+
+    public static string DescribeReturn(TargetNames agents) =>
+        $"{agents.Short} {agents.Verb("is", "are")} back";
+
+    public static string DescribeOffersFrom(TargetNames agents) =>
+        $"{agents.Short} {agents.Verb("is", "are")} offered again";
+
+    public static string DescribeOffersTo(TargetNames frameworks) =>
+        $"{frameworks.Short} {frameworks.Verb("gets", "get")} offers again";
+
+    public static string DescribeRemovedBreakpoint(ActionDetails details)
+    {
+        var removed = $"breakpoint at {details.Name} removed";
+        return details.GoesOn ? $"{removed}; {AnswerText.OfGoingOn(details)}" : removed;
+    }
+
+    /// <summary>Some targets of an action may be well again.</summary>
+    private static TargetNames NameActiveTargets(PastAction past)
+    {
+        var all = past.Details.Targets;
+        if (!past.IsUndoneByTarget || past.Info.Targets is not { } kind)
+        {
+            return all;
+        }
+
+        object[] active = [.. past.ActiveEffects.Select(effect => effect.Target).OfType<object>()];
+        return active.Length == all.Count ? all : TargetNames.Of(kind, active);
+    }
+}

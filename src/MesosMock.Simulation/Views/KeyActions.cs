@@ -1,0 +1,127 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>The action that the undo key would take back.</summary>
+/// <param name="Sequence">Its number in the journal.</param>
+/// <param name="Label">What the undo would do, such as <c>bring S3 back</c>.</param>
+internal sealed record NextUndo(long Sequence, string Label);
+
+/// <summary>
+/// Decides what a key or a button does, where that differs from its typed line. It only reads, and
+/// the line that it chooses is the command. So a record replays without the framework's process,
+/// on whose state the choice depends.
+/// </summary>
+internal static class KeyActions
+{
+    public static NextUndo? FindNextUndo(Simulator simulator) =>
+        FindNewestActive(simulator) is { } past
+            ? new(past.Result.Sequence, UndoText.LabelOf(past))
+            : null;
+
+    /// <summary>Chooses the line to run for a key. An undo takes back the newest action that still
+    /// acts, and a failure that would add nothing is refused.</summary>
+    /// <returns>That line, and the reply instead if nothing is to run.</returns>
+    public static (string Line, CallReply? Refusal) Choose(string line, Simulator simulator)
+    {
+        if (line == UndoAction.Name)
+        {
+            return FindNewestActive(simulator) is { } past
+                ? ($"{UndoAction.Name} {past.Result.Sequence}", null)
+                : (line, RefuseUndo(simulator.Actions.History.Newest));
+        }
+
+        ActionLineParser.Parse(line, out var parsed);
+        return (line, parsed is null ? null : RefuseAsIdle(parsed, simulator));
+    }
+
+    /// <summary>Programs may rely on it that these lines are accepted, but a key would seem to
+    /// succeed and change nothing.</summary>
+    private static CallReply? RefuseAsIdle(ParsedAction line, Simulator simulator)
+    {
+        if (FindSameFault(line, simulator) is { } same)
+        {
+            return Refuse(new SentenceFacts.ActiveAlready(same.Details.Name), Remedy.EndFailure);
+        }
+
+        if (line.Action.Info is not { Targets: TargetKind.Agent, Role: ActionRole.Failure }
+            and not { Name: "agents drain" })
+        {
+            return null;
+        }
+
+        var agents = line.Selectors.SelectMany(simulator.ActionTargets.Agents).ToList();
+        return agents is [var first, ..] && !agents.Exists(AgentEffects.IsThere)
+            ? ActionRunner.Refuse(ActionRefusal.FromReason(AgentRefusals.OfEnded(first)!)) // ended
+            : null;
+    }
+
+    private static PastAction? FindNewestActive(Simulator simulator)
+    {
+        var state = simulator.Observers.Scheduler.View?.State;
+        var isProcessDecided = false;
+        foreach (var past in simulator.Actions.History.NewestFirst)
+        {
+            if (past.IsActive || (!isProcessDecided && StopsProcess(past, state)))
+            {
+                return past;
+            }
+
+            isProcessDecided |= past.Info.Noun == SchedulerActions.Noun;
+        }
+
+        return null;
+    }
+
+    private static bool StopsProcess(PastAction past, SchedulerState? state) => !past.IsDone
+        && (past.Info.Name, state)
+            is (SchedulerActions.Kill, SchedulerState.Killed)
+            or (SchedulerActions.Pause, SchedulerState.Paused);
+
+    private static PastAction? FindSameFault(ParsedAction line, Simulator simulator)
+    {
+        if (line.Action is not (FaultShortcut or AddFault))
+        {
+            return null;
+        }
+
+        var written = ActionFormatter.Of(line);
+        return simulator.Actions.History.NewestFirst.FirstOrDefault(
+            past => past.Result.Line == written && past.IsActive);
+    }
+
+    private static CallReply RefuseUndo(PastAction? newest)
+    {
+        SentenceFacts? why = newest switch
+        {
+            null or { IsDone: true } or { Info.Danger: Danger.None } => null,
+            { WasActive: true } => new SentenceFacts.Over(newest.Result.Title),
+            { Result.UndoAction: null } =>
+                new SentenceFacts.NoUndo(newest.Info, newest.Result.Title),
+            _ => null,
+        };
+        var reason = why is null ? null : new ActionSentence("", why);
+        return Refuse(new SentenceFacts.NothingToUndo(reason), Remedy.ListActive);
+    }
+
+    /// <summary>No release has other words for these refusals than the screen.</summary>
+    private static CallReply Refuse(SentenceFacts facts, Remedy remedy)
+    {
+        var sentence = new ActionSentence("", facts) { Remedy = remedy };
+        var refusal = ActionRefusal.FromReason(sentence with { Text = SentenceText.Of(sentence) });
+        return ActionRunner.Refuse(refusal);
+    }
+}
+
+/// <summary>What the console needs of actions beyond <see cref="IClusterConsole"/>, whose answers
+/// have only the released words.</summary>
+internal interface IScreenActions
+{
+    /// <summary>Like <see cref="IClusterConsole.Act"/>, for a line that the user has not typed.
+    /// </summary>
+    void ActForKey(string line, Action<CallReply> take);
+
+    /// <inheritdoc cref="IClusterConsole.Check"/>
+    void FindRefusals(IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take);
+
+    /// <inheritdoc cref="IClusterConsole.Foretell"/>
+    void Forecast(IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take);
+}
