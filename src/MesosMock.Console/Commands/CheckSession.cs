@@ -335,7 +335,7 @@ internal sealed class CheckSession(ConsoleContext context)
 
         _chosenId = framework.Id;
         runner.Play(check, framework);
-        context.DropNote();
+        context.Status.Clear();
         ReadRuns();
     }
 

@@ -168,7 +168,7 @@ internal sealed class ConsoleApp
 
         _visitedSinceBoard.Add(pane);
         Context.IsFiltering = false;
-        Context.DropNote();
+        Context.Status.Clear();
         Deck.Show(pane);
         if (Context.View is { } view)
         {
@@ -307,7 +307,8 @@ internal sealed class ConsoleApp
 
     private void ShowResult(Intent.Act act, ActionResult result)
     {
-        var answer = Context.Heal.OnResult(act) ?? ActionText.AnswerOf(result, act.IsTyped);
+        var answer = Context.Heal.OnResult(act, result.Sequence)
+            ?? ActionText.AnswerOf(result, act.IsTyped);
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
         var text = result.Warning is { } warning
             ? $"{ThemeMarks.Changing} {ShortId.Words(warning)}"

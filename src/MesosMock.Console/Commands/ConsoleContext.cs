@@ -222,8 +222,6 @@ internal sealed class ConsoleContext(TimeProvider time)
         }
     }
 
-    public void DropNote() => Status.Clear();
-
     public void BeginRun(ulong seed)
     {
         _lastFollowedStory = 0;

@@ -280,13 +280,13 @@ internal sealed class AgentsPane : TablePane<AgentView>
         if (agent.Condition == AgentCondition.Killed)
         {
             tone = Tone.Failed;
-            mark = $"{ThemeMarks.Failed} dead · ";
+            mark = $"{ThemeMarks.Failed} killed · ";
         }
 
         line.In(tone).Add(mark).Add(word);
         if (agent is { Status: AgentStatus.Unreachable, Condition: AgentCondition.Partitioned })
         {
-            line.Add(" · cut off");
+            line.Add(" · partitioned");
         }
 
         _faults.WriteMark(agent, line);

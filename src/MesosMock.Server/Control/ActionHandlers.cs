@@ -109,7 +109,7 @@ internal sealed class ActionHandlers(EndpointServices services)
         var (reasons, forecasts, titles) = await services.Loop.ReadAsync(cluster => (
             cluster.FindRefusals(given),
             cluster.Forecast(given),
-            cluster.Simulator.Actions.Title(given)));
+            cluster.Simulator.Actions.FindTitles(given)));
         var refusals = given
             .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)
             .ToList();

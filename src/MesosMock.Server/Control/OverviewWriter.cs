@@ -55,7 +55,6 @@ internal sealed class OverviewWriter(
         json.WriteBoolean("has_leader"u8, view.HasLeader);
         var state = new StateWriter(view, json, offset: 0, limit: WaitsMax);
         state.Write("clock");
-        state.Write("ratios");
         state.Write("waits");
         json.WriteObjects(StateWriter.NoOffers, notes, Write);
         WriteCounts();
@@ -65,8 +64,6 @@ internal sealed class OverviewWriter(
         WriteAgents();
         WriteTasks();
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);
-        var faults = view.Faults.Where(fault => !IsOver(fault)).ToArray();
-        WriteList("faults", faults.Take(RowsMax), faults.Length, state.Write);
         WriteList("active", view.ActiveChanges.Take(RowsMax), view.ActiveChanges.Count, Write);
         var findings = view.Lint.Findings;
         WriteList("findings", findings.Take(FindingsMax), findings.Count, Write);
@@ -79,9 +76,6 @@ internal sealed class OverviewWriter(
         WriteEvents(services.Journal);
         json.WriteEndObject();
     }
-
-    private static bool IsOver(FaultView fault) =>
-        fault.HasRunOut || fault.State is FaultState.Healed or FaultState.Expired;
 
     private static bool IsReachable(AgentView agent) => agent.IsConnected && !agent.IsPartitioned;
 
@@ -151,7 +145,6 @@ internal sealed class OverviewWriter(
         json.WriteNumber("unknown"u8, view.UnknownTaskCount);
         json.WriteNumber("unconfirmed"u8, CountUnconfirmed());
         json.WriteNumber("waits"u8, view.WaitCount);
-        json.WriteNumber("held_messages"u8, view.HeldMessages.Count);
         json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));
         json.WriteStartObject("ends"u8);
         foreach (var (state, count) in view.TaskEnds)

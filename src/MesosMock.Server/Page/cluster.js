@@ -13,7 +13,6 @@ const TONES = {
   TASK_UNREACHABLE: "warn", TASK_UNKNOWN: "warn", TASK_FINISHED: "over", TASK_KILLED: "over",
   registered: "good", partitioned: "warn", awaited: "warn", draining: "busy", deactivated: "busy",
   withheld: "busy", gone: "over", removed: "over", connected: "good",
-  armed: "bad", spent: "over", disarmed: "over",
   open: "busy", pass: "good", weak: "warn", unclear: "warn",
   steady: "good", recovering: "warn", failing: "bad",
   error: "bad", warning: "warn", hint: "busy", ignored: "over",
@@ -77,7 +76,7 @@ function showCount(name, listed, total, none, order = "") {
   setText(byId(`${name}-count`), total === 0 ? none : text);
 }
 
-function tilesOf({ counts, frameworks, faults }) {
+function tilesOf({ counts, frameworks, active }) {
   const ends = Object.entries(counts.ends);
   const sum = entries => entries.reduce((total, [, count]) => total + count, 0);
   const broken = sum(ends.filter(([state]) => toneOf(state) === "bad"));
@@ -95,8 +94,8 @@ function tilesOf({ counts, frameworks, faults }) {
       toneIfAny(counts.unreachable + counts.unknown + counts.unconfirmed, "warn")),
     tile("tasks ended", sum(ends), `${number(broken)} failed or lost`),
     tile("waiting", counts.waits, "for the framework", toneIfAny(counts.waits, "warn")),
-    tile("faults", faults.total, `${number(counts.faults_fired)} fired`,
-      toneIfAny(faults.total, "warn")),
+    tile("faults", active.total, `${number(counts.faults_fired)} fired`,
+      toneIfAny(active.total, "warn")),
   ];
 }
 
@@ -355,9 +354,9 @@ function findingRow() {
   }];
 }
 
-/** The same list as in the console. An older mock sends none. */
-function showFaults({ active = { items: [], total: 0 } }) {
-  showList(byId("faults"), active.items, fault => fault.text, faultRow);
+/** The same list as in the console. */
+function showFaults({ active }) {
+  showList(byId("faults"), active.items, fault => `${fault.end_action} ${fault.text}`, faultRow);
   showCount("faults", active.items.length, active.total, "Nothing is active.");
 }
 

@@ -39,7 +39,7 @@ internal sealed class ActionDetails
     /// <summary>How long a shortcut's fault lasts on each target; null if it has no end.</summary>
     public TimeSpan? FaultLength { get; set; }
 
-    /// <summary>How many targets a fault has hit at once, or how many breakpoints are removed.
+    /// <summary>How many things an action without targets has fired on, listed or removed.
     /// </summary>
     public int Count { get; set; }
 

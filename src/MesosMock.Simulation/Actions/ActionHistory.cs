@@ -115,6 +115,9 @@ internal sealed record ActionEffect(Func<bool> IsActive)
     /// </summary>
     public object? Target { get; init; }
 
+    /// <summary>The condition that it gives an agent once a master leads; null for none.</summary>
+    public AgentCondition? Condition { get; init; }
+
     /// <summary>Ends this effect alone; null if the action's undo line ends nothing else.</summary>
     public Action<ActionDetails>? End { get; init; }
 

@@ -85,7 +85,7 @@ internal sealed class ActionRunner(Simulator simulator)
         Ask(lines, static (action, context) => action.ForecastOf(context));
 
     /// <summary>The title of each line's question; null for an invalid line.</summary>
-    public IReadOnlyList<string?> Title(IReadOnlyList<string> lines) =>
+    public IReadOnlyList<string?> FindTitles(IReadOnlyList<string> lines) =>
         Ask(lines, static (_, context) => ActionText.TitleOf(
             context.Line, new() { Targets = TargetNames.Find(context.Line, context.Simulator) }));
 
@@ -96,7 +96,8 @@ internal sealed class ActionRunner(Simulator simulator)
     public ActionOutcome Run(string line, ActionContext whole, PastAction? undone = null)
     {
         var refusal = ActionLineParser.Parse(line, out var parsed);
-        return refusal ?? Execute(parsed!, whole.Sequence, whole.Details, undone); // so parsed
+        return refusal
+            ?? Execute(parsed!, whole.Sequence, whole.Details, undone); // not refused, so parsed
     }
 
     private T?[] Ask<T>(IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, T?> ask)
@@ -189,9 +190,14 @@ internal sealed class ActionContext(
     /// <returns>False if the line has to act as usual.</returns>
     public bool TryTakeBack(object target)
     {
-        var end = Undone?.FindEffectOn(target)?.End;
-        end?.Invoke(Details);
-        return end is not null;
+        if (Undone?.FindEffectOn(target) is not { } effect)
+        {
+            // An undo that has waited for a master may find that its action was dropped meanwhile.
+            return Undone is { IsUndoneByTarget: true };
+        }
+
+        effect.End?.Invoke(Details);
+        return effect.End is not null;
     }
 
     /// <summary>Finds the targets of the line's selectors, or why there are none.</summary>

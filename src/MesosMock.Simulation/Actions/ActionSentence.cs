@@ -92,7 +92,8 @@ internal abstract record SentenceFacts
     /// <param name="IsLater">Whether it is the sum after the temporary values.</param>
     public sealed record SumTooHigh(double Sum, bool IsOfAgents, bool IsLater) : SentenceFacts;
 
-    /// <summary>A setting that has no effect while all of the others are 0.</summary>
+    /// <summary>A setting that has no effect while all of the others are 0. No others stand for
+    /// all ratios of agents, which are too many to name.</summary>
     public sealed record IdleSetting(string Name, IReadOnlyList<string> Others) : SentenceFacts;
 
     /// <param name="Detection">How long the master takes to notice a partition.</param>

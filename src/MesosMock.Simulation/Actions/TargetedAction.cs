@@ -76,8 +76,8 @@ internal abstract class TargetedAction<T>(
 
         var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
         var skipped = found.Count - eligible.Length;
+        context.Details.LeftOut = context.Line.Mode == TargetMode.All ? skipped : 0;
         context.Details.Targets = TargetNames.Of(Kind, targets, context);
-        context.Details.LeftOut = skipped;
         var effect = ActOnAll is null ? ActOnEach(targets, context) : ActOnAll(targets, context);
         if (skipped > 0)
         {

@@ -174,13 +174,15 @@ internal sealed class AgentOutages(Simulator simulator)
 
     /// <summary>The outage that an agent had when it was killed; null if it had none, or that
     /// would be over by now.</summary>
-    public AgentOutage? FindEarlier(Agent agent) =>
-        agent.Outage?.Earlier is { } earlier && !(earlier.Return?.Due <= simulator.Now)
-            ? earlier
-            : null;
+    public AgentOutage? FindEarlier(Agent agent)
+    {
+        var earlier = agent.Outage?.Earlier;
+        var hasEnded = earlier?.Return?.Due <= simulator.Now;
+        return hasEnded ? null : earlier;
+    }
 
     /// <summary>Whether an outage still keeps its agent away, also below a later kill.</summary>
-    public bool GoesOn(Agent agent, AgentOutage outage) => agent.IsPresent && !agent.IsReplaced
+    public bool GoesOn(Agent agent, AgentOutage outage) => agent.KeepsItsId
         && (ReferenceEquals(agent.Outage, outage) || ReferenceEquals(FindEarlier(agent), outage));
 
     /// <summary>Ends one outage that <see cref="GoesOn"/>. The agent returns unless it has another.

@@ -276,13 +276,13 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
     /// </summary>
     public bool IsDeactivatedAlone { get; set; }
 
-    /// <summary>The condition that an action will give the agent as soon as a master leads; null
-    /// for none.</summary>
-    public AgentCondition? ComingCondition
+    /// <summary>The conditions that actions will give the agent as soon as a master leads.
+    /// </summary>
+    public AgentCondition[] ComingConditions
     {
         get;
         set => Set(ref field, value);
-    }
+    } = [];
 
     /// <summary>Whether the agent has left the table; see <see cref="FormerAgents"/>.</summary>
     public bool IsForgotten { get; set; }
@@ -324,6 +324,9 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>Whether the agent is registered or may still re-register under its id.</summary>
     public bool IsPresent => Status is not (AgentStatus.Gone or AgentStatus.Removed);
+
+    /// <summary>Whether the agent is present, and its host is not back under a new id.</summary>
+    public bool KeepsItsId => IsPresent && !IsReplaced;
 
     /// <summary>Whether the agent is excluded from offers although it is healthy.</summary>
     public bool IsWithheld

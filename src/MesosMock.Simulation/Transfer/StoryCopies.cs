@@ -18,6 +18,8 @@ internal static class StoryCopies
             Overlaps =
                 codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
             Suggestion = codec.PartOrNull(source?.Suggestion, CopySuggestion),
+
+            // A snapshot names its properties, and releases have sent this name.
             OpenProblem =
                 codec.PartOrNull(source?.OpenProblem, CopyOpenProblem, "source?.Unmended"),
             Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),

@@ -82,7 +82,8 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             yield return (agent.Condition, agent.ReturnsAt);
         }
 
-        if (agent.EarlierOutage is { } earlier && !(agent.EarlierOutageEndsAt <= now))
+        var hasEarlierEnded = agent.EarlierOutageEndsAt <= now;
+        if (agent.EarlierOutage is { } earlier && !hasEarlierEnded)
         {
             yield return (AgentConditions.Of(earlier), agent.EarlierOutageEndsAt);
         }

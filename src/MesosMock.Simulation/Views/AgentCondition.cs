@@ -30,22 +30,10 @@ internal enum AgentCondition
 
 internal static class AgentConditions
 {
-    public static AgentCondition Of(AgentView agent, AgentOutageKind? outage) => agent switch
-    {
-        { Status: AgentStatus.Removed } => AgentCondition.Removed,
-        { Status: AgentStatus.Gone } => AgentCondition.Gone,
-        { IsReplaced: true } => AgentCondition.Replaced,
-        _ when outage == AgentOutageKind.Killed => AgentCondition.Killed,
-        { IsPartitioned: true } => AgentCondition.Partitioned,
-        _ when outage is AgentOutageKind.Restarting or AgentOutageKind.LosingId =>
-            AgentCondition.Restarting,
-        { Status: AgentStatus.Unreachable } => AgentCondition.Partitioned,
-        { Status: AgentStatus.Disconnected } => AgentCondition.Disconnected,
-        { Status: AgentStatus.Awaited } => AgentCondition.Awaited,
-        _ when FindDeactivation(agent) is { } deactivation => deactivation,
-        { IsWithheld: true } => AgentCondition.Withheld,
-        _ => AgentCondition.Well,
-    };
+    public static AgentCondition Of(AgentView agent, AgentOutageKind? outage) =>
+        agent is { IsReplaced: true, Status: not (AgentStatus.Removed or AgentStatus.Gone) }
+            ? AgentCondition.Replaced
+            : OfId(agent, outage);
 
     public static AgentCondition Of(AgentOutageKind outage) => outage switch
     {
@@ -79,10 +67,28 @@ internal static class AgentConditions
     public static string WordOf(string state) =>
         state == TextTypes.WordOf(AgentCondition.Awaited) ? "reregistering" : state;
 
-    public static string ReleasedWordOf(AgentCondition condition) => condition switch
+    public static string ReleasedWordOf(AgentView agent, AgentOutageKind? outage) =>
+        OfId(agent, outage) switch
+        {
+            AgentCondition.Partitioned => "cut off",
+            AgentCondition.Killed => "dead",
+            var condition => TextTypes.WordOf(condition),
+        };
+
+    /// <summary>The condition of the agent's id, whatever its host does by now.</summary>
+    private static AgentCondition OfId(AgentView agent, AgentOutageKind? outage) => agent switch
     {
-        AgentCondition.Partitioned => "cut off",
-        AgentCondition.Killed => "dead",
-        _ => TextTypes.WordOf(condition),
+        { Status: AgentStatus.Removed } => AgentCondition.Removed,
+        { Status: AgentStatus.Gone } => AgentCondition.Gone,
+        _ when outage == AgentOutageKind.Killed => AgentCondition.Killed,
+        { IsPartitioned: true } => AgentCondition.Partitioned,
+        _ when outage is AgentOutageKind.Restarting or AgentOutageKind.LosingId =>
+            AgentCondition.Restarting,
+        { Status: AgentStatus.Unreachable } => AgentCondition.Partitioned,
+        { Status: AgentStatus.Disconnected } => AgentCondition.Disconnected,
+        { Status: AgentStatus.Awaited } => AgentCondition.Awaited,
+        _ when FindDeactivation(agent) is { } deactivation => deactivation,
+        { IsWithheld: true } => AgentCondition.Withheld,
+        _ => AgentCondition.Well,
     };
 }

@@ -22,7 +22,7 @@ public sealed partial class AgentView : HolderView
         IsReplaced = agent.IsReplaced;
         EarlierOutage = agent.Outage?.Earlier?.Kind;
         EarlierOutageEndsAt = agent.Outage?.Earlier?.Return?.Due;
-        ComingCondition = agent.ComingCondition;
+        ComingCondition = agent.ComingConditions is [] ? null : agent.ComingConditions.Max();
         Info = agent.Info;
         Id = agent.Id;
         Ip = agent.Ip;
@@ -82,7 +82,7 @@ public sealed partial class AgentView : HolderView
     /// <summary>When that outage ends; null for never.</summary>
     internal Instant? EarlierOutageEndsAt { get; }
 
-    /// <inheritdoc cref="Agent.ComingCondition"/>
+    /// <summary>The worst of <see cref="Agent.ComingConditions"/>; null for none.</summary>
     internal AgentCondition? ComingCondition { get; }
 
     /// <summary>Whether the agent is away only since its machine was down for maintenance when it

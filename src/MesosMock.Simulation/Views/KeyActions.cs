@@ -8,13 +8,13 @@ internal sealed record NextUndo(long Sequence, string Label);
 /// <summary>
 /// Decides what a key or a button does, where that differs from its typed line. It only reads, and
 /// the line that it chooses is the command. So a record replays without the framework's process,
-/// on whose state the choice depends.
+/// on whose state the choice depends. Actions themselves may not read that state.
 /// </summary>
 internal static class KeyActions
 {
     public static NextUndo? FindNextUndo(Simulator simulator) =>
         FindNewestActive(simulator) is { } past
-            ? new(past.Result.Sequence, UndoText.LabelOf(past))
+            ? new(past.Result.Sequence, UndoText.LabelOf(past, simulator.AgentOutages))
             : null;
 
     /// <summary>Chooses the line to run for a key. An undo takes back the newest action that still
@@ -42,15 +42,18 @@ internal static class KeyActions
             return Refuse(new SentenceFacts.ActiveAlready(same.Details.Name), Remedy.EndFailure);
         }
 
-        if (line.Action.Info is not { Targets: TargetKind.Agent, Role: ActionRole.Failure }
-            and not { Name: "agents drain" })
+        // A drain is an operator's call, and not a failure, but it ends tasks as well.
+        var info = line.Action.Info;
+        var failsAgents = info is { Targets: TargetKind.Agent, Role: ActionRole.Failure };
+        if (!failsAgents && info.Name != "agents drain")
         {
             return null;
         }
 
         var agents = line.Selectors.SelectMany(simulator.ActionTargets.Agents).ToList();
-        return agents is [var first, ..] && !agents.Exists(AgentEffects.IsThere)
-            ? ActionRunner.Refuse(ActionRefusal.FromReason(AgentRefusals.OfEnded(first)!)) // ended
+        var haveAllEnded = agents.Count > 0 && !agents.Exists(agent => agent.KeepsItsId);
+        return haveAllEnded
+            ? ActionRunner.Refuse(ActionRefusal.FromReason(AgentRefusals.OfEnded(agents[0])))
             : null;
     }
 
@@ -109,19 +112,4 @@ internal static class KeyActions
         var refusal = ActionRefusal.FromReason(sentence with { Text = SentenceText.Of(sentence) });
         return ActionRunner.Refuse(refusal);
     }
-}
-
-/// <summary>What the console needs of actions beyond <see cref="IClusterConsole"/>, whose answers
-/// have only the released words.</summary>
-internal interface IScreenActions
-{
-    /// <summary>Like <see cref="IClusterConsole.Act"/>, for a line that the user has not typed.
-    /// </summary>
-    void ActForKey(string line, Action<CallReply> take);
-
-    /// <inheritdoc cref="IClusterConsole.Check"/>
-    void FindRefusals(IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take);
-
-    /// <inheritdoc cref="IClusterConsole.Foretell"/>
-    void Forecast(IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take);
 }

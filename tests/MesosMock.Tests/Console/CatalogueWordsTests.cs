@@ -54,6 +54,22 @@ public sealed class CatalogueWordsTests
         Golden.Verify("Console/words-of-settings.txt", Play(lines));
     }
 
+    [Fact]
+    public void Each_action_has_a_whole_title_before_it_runs()
+    {
+        string[] lines = [.. ActionCatalogue.Infos.Select(LineOf)];
+
+        var titles = new DrivenConsole().Cluster.Cluster.Simulator.Actions.FindTitles(lines);
+
+        Assert.All(titles, title => Assert.Matches(@"^\S.*\S$", title));
+    }
+
+    [Theory]
+    [InlineData("tasks force all --mode one FAILED", "fail 1 of all tasks")]
+    [InlineData("agents kill all --mode 30%", "kill 30% of all agents")]
+    public void The_question_of_a_typed_line_says_how_many_targets_it_takes(
+        string line, string title) => Assert.Equal(title, ChaosRequest.FindTitle(line));
+
     private static string LineOf(ActionInfo action)
     {
         var target = action.Targets switch

@@ -20,7 +20,7 @@ public sealed class HealKeyTests
         _console.Press("!");
 
         Assert.Empty(Changes);
-        Assert.Contains("and ended: S2 deactivated, losing 5% of jobs", _console.Screen);
+        Assert.Contains("including: S2 deactivated, losing 5% of jobs", _console.Screen);
         Assert.DoesNotContain(_console.Run.Stories, story => story.IsRepair && story.IsListed);
     }
 
@@ -42,6 +42,19 @@ public sealed class HealKeyTests
 
         Assert.Empty(cluster.Cluster.View.ActiveChanges);
         Assert.DoesNotContain("ratios stay", console.Screen());
+    }
+
+    [Fact]
+    public void A_press_long_after_the_first_names_the_configured_ratios_again()
+    {
+        var (cluster, console) = WithConfiguredRatio();
+        console.Press("!").Obey(cluster);
+        console.Time.Advance(StatusMessages.Lifetime);
+
+        console.Press("!").Obey(cluster);
+
+        Assert.Contains("! again to end: failing 20% of jobs", console.Screen());
+        Assert.Single(cluster.Cluster.View.ActiveChanges);
     }
 
     [Fact]

@@ -37,6 +37,36 @@ public sealed class UndoKeyTests
     }
 
     [Fact]
+    public void It_reaches_a_task_that_a_new_master_does_not_know()
+    {
+        _console.Press("4 x i").Run.Act("master failover --gap 1m", 0);
+
+        var unhealthy = _console.Run.Stories[0].Sequence;
+        _console.Run.Act($"undo {unhealthy}", 0);
+
+        Assert.Equal(["master failover"], Active);
+    }
+
+    [Fact]
+    public void It_takes_back_one_of_two_calls_that_wait_for_a_master()
+    {
+        _console.Press("m f 3");
+        _console.Run.Act("agents drain agent(S1)", 0);
+        _console.Run.Act("agents deactivate agent(S1)", 0);
+
+        _console.Wait(0).Press("u").Wait(10);
+
+        Assert.Matches("^S1 drain", Assert.Single(Active));
+        Assert.Contains("u end the drain of S1", KeyBar);
+        _console.Press("u");
+        Assert.Empty(Active);
+    }
+
+    [Fact]
+    public void The_key_bar_promises_no_return_of_an_agent_with_an_earlier_outage() =>
+        Assert.Contains("u undo the kill of S0", _console.Press("3 c K y").Screen);
+
+    [Fact]
     public void Two_quick_presses_take_back_two_actions()
     {
         _console.Press("3 c Down c");

@@ -1,5 +1,3 @@
-using Xunit.Sdk;
-
 namespace MesosMock.Tests.Console;
 
 /// <summary>
@@ -23,9 +21,9 @@ public sealed class UndoLawTests
         {
             play.Play(Steps);
         }
-        catch (XunitException failure)
+        catch (Exception failure)
         {
-            Assert.Fail($"{failure.Message}\n{play.Log}");
+            Assert.Fail($"{failure}\n{play.Log}");
         }
 
         Assert.True(play.Undos > 0, play.Log);

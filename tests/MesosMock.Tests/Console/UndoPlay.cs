@@ -74,8 +74,7 @@ internal sealed partial class UndoPlay
                 SetRatio();
                 break;
             case 9:
-                Press("m f");
-                AddIfDone("master failover", "");
+                FailOver();
                 break;
             case 10:
                 Press(",");
@@ -122,6 +121,18 @@ internal sealed partial class UndoPlay
         {
             AwaitLeader();
         }
+    }
+
+    private void FailOver()
+    {
+        // A new master learns of a framework only through its tasks.
+        if (_run.Cluster.View.Frameworks.All(framework => framework.Tasks.Count == 0))
+        {
+            _on.Doubt(one => one.Action == "frameworks no-offers", Now);
+        }
+
+        Press("m f");
+        AddIfDone("master failover", "");
     }
 
     private void SetRatio()
@@ -335,7 +346,7 @@ internal sealed partial class UndoPlay
                 break;
             case "agents new-id":
                 Advance(5.2);
-                _on.End(one => one.Target == agent);
+                _on.End(one => one.Target == agent && one.Action != "agents maintenance");
                 break;
             case "agents reconfigure":
                 Advance(5.2);

@@ -27,7 +27,7 @@ internal sealed record ChaosRequest(
             return null;
         }
 
-        targets ??= TargetNames.OfSelectors(parsed.Selectors);
+        targets ??= TargetNames.OfLine(parsed);
         return ActionText.TitleOf(parsed, new() { Targets = targets });
     }
 

@@ -12,8 +12,8 @@ internal sealed class HealKey(ConsoleContext context)
     // What the press that awaits its answer has ended beside the heal, and what it has left.
     private (ActiveChange[] Ended, ActiveChange[] Left)? _press;
 
-    // Whether the last action was a press that has named what the next one ends.
-    private bool _hasNamedRest;
+    // The heal whose answer has named what the next press ends, for as long as the user sees that.
+    private long? _healWithRest;
 
     public void Press()
     {
@@ -25,7 +25,8 @@ internal sealed class HealKey(ConsoleContext context)
         // A second press may come before a snapshot shows the effect of the first.
         var endedLines = _press?.Ended.Select(change => change.LineBesideHeal) ?? [];
         var changes = context.View?.ActiveChanges ?? [];
-        var endsConfigured = _hasNamedRest || _press is { Left: not [] };
+        var seesRest = _healWithRest is { } heal && context.Status.BeforeKey?.Action == heal;
+        var endsConfigured = seesRest || _press is { Left: not [] };
         var left = endsConfigured ? [] : changes.Where(IsConfigured).ToArray();
         var ended = changes.Where(change => FindLine(change) is not null).ToArray();
 
@@ -49,21 +50,25 @@ internal sealed class HealKey(ConsoleContext context)
         {
             _press = null;
         }
+        else if (_press is var (ended, left))
+        {
+            _press = ([.. ended.Where(change => change.LineBesideHeal != act.Line)], left);
+        }
     }
 
     /// <param name="act">An action that has run.</param>
+    /// <param name="sequence">Its number.</param>
     /// <returns>The answer to the whole press; null if the action's own answer is true.</returns>
-    public string? OnResult(Intent.Act act)
+    public string? OnResult(Intent.Act act, long sequence)
     {
-        _hasNamedRest = false;
         if (act.Line != HealAllAction.Name || _press is not var (ended, left))
         {
             return null;
         }
 
         _press = null;
-        _hasNamedRest = left is not [];
         var key = context.KeyOf(Name, context.Everywhere);
+        _healWithRest = left is [] ? null : sequence;
         return ended is [] && left is [] ? null : UndoText.OfAll(ended, left, key);
     }
 

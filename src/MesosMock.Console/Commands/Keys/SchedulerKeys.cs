@@ -127,7 +127,6 @@ internal static class SchedulerKeys
     private static void ShowOutput(ConsoleContext context)
     {
         context.Goto("output");
-        context.Hints.Followed.Add(HintTopic.Output);
         if (context.View?.Scheduler?.Prompt is { } prompt && FindDebugger(context) is { } type)
         {
             var field = new FormField(prompt, "such as p NAME, n (next line) or c (go on)", "");

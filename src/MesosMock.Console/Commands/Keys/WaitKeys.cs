@@ -67,7 +67,9 @@ internal static class WaitKeys
             return null;
         }
 
-        return view.ActiveChanges.Any(change => change.EndLine == line)
+        // The list has one entry, and so one line, for all agents in the same condition.
+        var isOfOutage = doubt?.Kind == DoubtKind.NotDetected;
+        return isOfOutage || view.ActiveChanges.Any(change => change.EndLine == line)
             ? Hint(context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere), "end that")
             : Hint(context.Hints.OfCommand(line), "end that", verb: "type");
     }

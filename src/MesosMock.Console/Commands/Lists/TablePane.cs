@@ -252,7 +252,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         }
 
         Model.Select(place);
-        context.DropNote();
+        context.Status.Clear();
     }
 
     protected sealed override IEnumerable<KeyBinding> CreateBindings()

@@ -40,7 +40,7 @@ internal sealed class AgentLine(
 
     private Tone AgentTone => ActiveChangeText.ToneOf(Condition);
 
-    private bool IsKilled => AgentTone == Tone.Failed;
+    private bool IsLost => AgentTone == Tone.Failed;
 
     private bool IsWell => Condition == AgentCondition.Well;
 
@@ -169,9 +169,9 @@ internal sealed class AgentLine(
         var target = BoardTarget.Of(agent, BoardKind.Offers);
         var isRefused = agent.OfferNote?.RefusedTask is not null;
         var sign = agent.View.Offers.Count > 0 ? OfferSign : " ";
-        var line = new TextLine().In(isRefused || IsKilled ? Tone.Failed : Tone.Accent);
+        var line = new TextLine().In(isRefused || IsLost ? Tone.Failed : Tone.Accent);
         line.Add(before).Add(isRefused ? ThemeMarks.Failed : sign);
-        Put(target, line, isAlarm: isRefused || IsKilled);
+        Put(target, line, isAlarm: isRefused || IsLost);
     }
 
     /// <returns>False if the tasks that matter do not all fit with their names.</returns>
@@ -299,7 +299,7 @@ internal sealed class AgentLine(
     {
         // The outage of an agent explains the trouble of its tasks, so that needs no second alarm.
         var isPartitioned = AgentTone == Tone.Unreachable;
-        var tone = IsKilled || isPartitioned ? AgentTone : _tasks.ToneOfRest(shown);
+        var tone = IsLost || isPartitioned ? AgentTone : _tasks.ToneOfRest(shown);
         var target = BoardTarget.Of(agent, BoardKind.MoreTasks);
         Put(target, new TextLine().Add(tone, text), isAlarm: tone != Tone.Dim && !isPartitioned);
     }
@@ -307,7 +307,7 @@ internal sealed class AgentLine(
     /// <summary>Fills the line of a lost agent like its card, so that it stands out.</summary>
     private void FillRest()
     {
-        if (IsKilled)
+        if (IsLost)
         {
             picture.Put(_x, area.Y, Room, ToneText.Of(Tone.Failed, ""), RowLook.Alarm);
         }
@@ -322,7 +322,7 @@ internal sealed class AgentLine(
 
     private void PutGap(int width = 1)
     {
-        if (IsKilled)
+        if (IsLost)
         {
             picture.Put(_x, area.Y, width, ToneText.Of(Tone.Failed, ""), RowLook.Alarm);
         }

@@ -62,7 +62,7 @@ internal sealed class AddFault : ClusterAction
         }
 
         var number = rule!.Number; // without a problem, the rule was added
-        Name(rule, context);
+        NameRule(rule, context);
         var added = Describe(rule, context);
         return ActionOutcome.Done($"fault {number} {added}") with
         {
@@ -72,7 +72,7 @@ internal sealed class AddFault : ClusterAction
         };
     }
 
-    private static void Name(FaultRule rule, ActionContext context)
+    private static void NameRule(FaultRule rule, ActionContext context)
     {
         var details = context.Details;
         details.Targets = TargetNames.Of(rule);

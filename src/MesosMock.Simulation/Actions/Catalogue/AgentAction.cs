@@ -331,7 +331,7 @@ internal sealed class AgentAction(ActionInfo info)
                 $"offers {Names(agents)} to nobody from now on; outstanding offers stay",
             Describe = (_, _) => "withheld",
             Act = (agent, _) => agent.IsWithheld = true,
-            EffectOn = (agent, _) => new(() => AgentEffects.IsThere(agent) && agent.IsWithheld),
+            EffectOn = (agent, _) => new(() => agent.KeepsItsId && agent.IsWithheld),
             UndoneBy = _ => "offers release",
         },
         new(new ActionInfo(
@@ -546,7 +546,8 @@ internal sealed class AgentAction(ActionInfo info)
     private static string Offers(IEnumerable<Agent> agents) =>
         Counts.Of(agents.Sum(agent => agent.Offers.Count), "offer");
 
-    /// <summary>Counts tasks and offers of the agents, before the action.</summary>
+    /// <summary>Counts tasks and offers of the agents before the action, for both answers.
+    /// </summary>
     public static string Affected(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var details = context.Details;

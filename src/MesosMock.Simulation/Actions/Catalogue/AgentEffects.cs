@@ -3,9 +3,6 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>What actions switch on at an agent, and how an undo ends each alone.</summary>
 internal static class AgentEffects
 {
-    /// <summary>Whether the agent can still be in the cluster under its id.</summary>
-    public static bool IsThere(Agent agent) => agent.IsPresent && !agent.IsReplaced;
-
     public static ActionEffect? OfOutage(Agent agent, ActionContext context)
     {
         if (agent.Outage is not { } outage)
@@ -30,8 +27,11 @@ internal static class AgentEffects
     public static ActionEffect OfDrain(Agent agent, ActionContext context)
     {
         var simulator = context.Simulator;
-        return new(() => IsThere(agent) && (agent.Drain is not null || Waits(agent)))
+        const AgentCondition Draining = AgentCondition.Draining;
+        return new(() => agent.KeepsItsId
+            && (agent.Drain is not null || agent.ComingConditions.Contains(Draining)))
         {
+            Condition = Draining,
             End = details =>
             {
                 simulator.Agents.EndDrain(agent);
@@ -43,8 +43,11 @@ internal static class AgentEffects
     public static ActionEffect OfDeactivation(Agent agent, ActionContext context)
     {
         var simulator = context.Simulator;
-        return new(() => IsThere(agent) && (agent.IsDeactivatedAlone || Waits(agent)))
+        const AgentCondition Deactivated = AgentCondition.Deactivated;
+        return new(() => agent.KeepsItsId
+            && (agent.IsDeactivatedAlone || agent.ComingConditions.Contains(Deactivated)))
         {
+            Condition = Deactivated,
             End = details =>
             {
                 simulator.Agents.EndDeactivation(agent);
@@ -64,6 +67,4 @@ internal static class AgentEffects
 
         simulator.Agents.Return(agent);
     }
-
-    private static bool Waits(Agent agent) => agent.ComingCondition is not null;
 }

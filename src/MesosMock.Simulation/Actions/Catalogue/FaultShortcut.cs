@@ -74,7 +74,7 @@ internal sealed class FaultShortcut(
         var outcome = context.Simulator.Actions.Run(line, context);
         if (outcome.Facts.RuleAdded is { } number)
         {
-            Name(context.Simulator.Faults.Find(number)!, context); // just added
+            NameRule(context.Simulator.Faults.Find(number)!, context); // just added
         }
 
         if (launched is [])
@@ -238,7 +238,7 @@ internal sealed class FaultShortcut(
 
     /// <summary>The user has not seen the fault's id, so screens name the rule after the action.
     /// </summary>
-    private void Name(FaultRule rule, ActionContext context)
+    private void NameRule(FaultRule rule, ActionContext context)
     {
         var details = context.Details;
         if (details.Targets.Count == 0)

@@ -124,7 +124,8 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
     private static void HealFrameworks(
         Simulator simulator, List<string> done, List<TouchedTarget> touched)
     {
-        var starved = simulator.FrameworkTable.Known.Where(known => known.IsStarved).ToArray();
+        var table = simulator.FrameworkTable;
+        var starved = table.Known.Concat(table.Unrecovered).Where(one => one.IsStarved).ToArray();
         foreach (var framework in starved)
         {
             FrameworkAction.ResumeOffers(framework, simulator);

@@ -25,7 +25,10 @@ internal static class HealthActions
             Describe = (_, _) => "made unhealthy",
             Act = (task, context) => context.Simulator.TaskChecks.MakeUnhealthy(task),
             EffectOn = (task, context) =>
-                new(() => context.Simulator.TaskChecks.IsMadeUnhealthy(task)),
+                new(() => context.Simulator.TaskChecks.IsMadeUnhealthy(task))
+                {
+                    End = _ => context.Simulator.TaskChecks.Heal(task),
+                },
             UndoneBy = _ => Healthy,
         },
         new(new ActionInfo(

@@ -21,7 +21,9 @@ internal static class OperatorAction
         },
         Act = (agent, context) =>
         {
-            agent.ComingCondition = coming;
+            agent.ComingConditions = coming is { } condition
+                ? [.. agent.ComingConditions, condition]
+                : FindSpared(agent, context.Undone);
             context.Simulator.Masters.WaitingCalls.Make(
                 [agent], () => ActIfPossible(call, agent, context), context.Simulator);
         },
@@ -34,9 +36,16 @@ internal static class OperatorAction
     public static string DescribeWait(Simulator simulator) =>
         simulator.Masters.HasLeader ? "" : " (as soon as a master leads)";
 
+    /// <summary>The coming conditions that an undo leaves. Any other call ends them all.</summary>
+    private static AgentCondition[] FindSpared(Agent agent, PastAction? undone) =>
+        undone?.FindEffectOn(agent)?.Condition is { } ended
+            ? [.. agent.ComingConditions.Where(condition => condition != ended)]
+            : [];
+
     private static void ActIfPossible(AgentAction call, Agent agent, ActionContext context)
     {
-        agent.ComingCondition = null;
+        // All waiting calls run together.
+        agent.ComingConditions = [];
         if (call.Refuse(agent, context) is { Text: var reason })
         {
             context.Simulator.Warn($"Dropping the delayed action '{call.Info.Name}': {reason}");

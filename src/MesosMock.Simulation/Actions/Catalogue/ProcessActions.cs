@@ -59,9 +59,7 @@ internal static class ProcessActions
                 context,
                 "paused",
                 (host, process) => host.Pause(process, context.Arguments.OptionalDuration(For))),
-            EffectOn = (task, _) => new(
-                () => task.Process is { IsPaused: true, IsRunning: true }
-                    && !ForcedStates.IsOver(task)),
+            EffectOn = EffectOfPause,
             UndoneBy = _ => Resume,
         },
         new(new ActionInfo(
@@ -145,6 +143,12 @@ internal static class ProcessActions
 
     /// <summary>Applies an action once to each real process of the given tasks; tasks of one
     /// executor share a process.</summary>
+    private static ActionEffect EffectOfPause(ClusterTask task, ActionContext context) =>
+        new(() => task.Process is { IsPaused: true, IsRunning: true } && !ForcedStates.IsOver(task))
+        {
+            End = _ => context.Simulator.RealTasks!.Host.Resume(task.Process!), // it is paused
+        };
+
     private static string ForEachProcess(
         IReadOnlyList<ClusterTask> tasks,
         ActionContext context,

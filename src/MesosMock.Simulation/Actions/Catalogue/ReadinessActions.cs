@@ -27,7 +27,10 @@ internal static class ReadinessActions
             Describe = (_, _) => "made unready",
             Act = (task, context) => context.Simulator.TaskChecks.CheckNow(
                 task, context.Simulator.Now + context.Arguments.OptionalDuration(For)),
-            EffectOn = (task, _) => new(() => CanMakeReady(task)),
+            EffectOn = (task, context) => new(() => CanMakeReady(task))
+            {
+                End = _ => context.Simulator.TaskChecks.CheckNow(task, context.Simulator.Now),
+            },
             UndoneBy = _ => Ready,
         },
         new(new ActionInfo(

@@ -229,8 +229,8 @@ internal sealed class TaskAction(ActionInfo info)
     {
         if (task.Executor is not { IsDefault: false } executor)
         {
-            const string State = "has an executor of Mesos, which sends no messages";
-            return ActionSentence.Of(task.Label, State);
+            return ActionSentence.Of(
+                task.Label, "has an executor of Mesos, which sends no messages");
         }
 
         if (!executor.HadTask || executor.IsClosed)

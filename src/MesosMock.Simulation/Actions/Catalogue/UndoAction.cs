@@ -48,7 +48,8 @@ internal sealed class UndoAction : ClusterAction
 
         if (found.IsDone)
         {
-            return ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself");
+            return ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself")
+                .With(new SentenceFacts.Over(found.Result.Title));
         }
 
         if (context.Arguments.Flag(IfLast) && history.FindNewer(sequence) is { } newer)
@@ -136,15 +137,16 @@ internal sealed class UndoAction : ClusterAction
 
         var line = past.Result.UndoAction!; // not refused, so not null
         var outcome = context.Simulator.Actions.Run(line, context, past);
+        var hidden = FindHiddenEffects(past);
+        hidden.ForEach(end => end(context.Details));
+        if (outcome.Refusal is not null && hidden is not [])
+        {
+            outcome = ActionOutcome.Done("it has ended");
+        }
+
         if (outcome.Refusal is not null && HasEndedWithTasks(past, context))
         {
             outcome = ActionOutcome.Unchanged("its tasks have ended");
-        }
-
-        if (outcome.Refusal is not null && FindHiddenEffects(past) is not [] and var hidden)
-        {
-            hidden.ForEach(end => end(context.Details));
-            outcome = ActionOutcome.Done("it has ended");
         }
 
         if (outcome.Refusal is { } impossible)
@@ -194,11 +196,11 @@ internal sealed class UndoAction : ClusterAction
         return past.IsUndoneByTarget && !past.ActiveEffects.Any() ? RefuseAsOver(past) : null;
     }
 
-    /// <summary>How to end the action's effects on frameworks that no selector finds, since a new
-    /// master does not know them yet.</summary>
+    /// <summary>How to end the action's effects on frameworks and tasks. The undo line misses
+    /// those that a new master does not know yet.</summary>
     private static List<Action<ActionDetails>> FindHiddenEffects(PastAction past) =>
     [
-        .. past.ActiveEffects.Where(effect => effect.Target is Framework)
+        .. past.ActiveEffects.Where(effect => effect.Target is Framework or ClusterTask)
             .Select(effect => effect.End)
             .OfType<Action<ActionDetails>>(),
     ];

@@ -80,6 +80,8 @@ internal static class ActionText
 
     private static string DescribeDeed(ParsedAction line, ActionDetails details)
     {
+        // Only a run names its rule or its breakpoint.
+        var hasRun = details.Name is not "";
         var info = line.Action.Info;
         var targets = details.Targets.Long;
         var given = line.Arguments;
@@ -106,11 +108,11 @@ internal static class ActionText
             "frameworks error" => $"send ERROR to {targets}",
             "frameworks expire" => $"expire the failover timeout of {targets}",
             "master failover" => "fail the master over",
-            "fault add" => $"add {details.Name}",
-            FaultAction.Heal => $"undo {details.Name}",
-            "fault arm" or "fault fire" or "fault disarm" => $"{verb} {details.Name}",
+            "fault add" when hasRun => $"add {details.Name}",
+            FaultAction.Heal when hasRun => $"undo {details.Name}",
+            "fault arm" or "fault fire" or "fault disarm" when hasRun => $"{verb} {details.Name}",
             "messages send" => given.Has(MessageActions.Json) ? "edit message" : "send message",
-            BreakActions.Noun => $"break at {details.Name}",
+            BreakActions.Noun when hasRun => $"break at {details.Name}",
             _ when info.Targets is not null => $"{verb} {targets}",
             _ => info.Title.TrimEnd('…'),
         };

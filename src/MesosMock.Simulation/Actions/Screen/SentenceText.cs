@@ -16,14 +16,9 @@ internal static class SentenceText
         const int Conflict = 409;
         var facts = refusal.Sentence.Facts;
         var isMistake = refusal.Status != Conflict && facts is not SentenceFacts.Received;
-        var isMistyped = facts is SentenceFacts.NoTarget(var kind, var selector) && kind switch
-        {
-            // Keys name their targets by ids, and only tasks and offers vanish from under them.
-            TargetKind.Offer => false,
-            TargetKind.Task => !selector.IsExact,
-            _ => !selector.IsExact || refusal.Nearest.Count > 0,
-        };
-        return (isTyped && isMistake) || isMistyped ? refusal.Message : Of(refusal.Sentence);
+        var isOfTypedSelector = facts is SentenceFacts.NoTarget(var kind, var selector)
+            && !MayBeOfKey(kind, selector, refusal);
+        return (isTyped && isMistake) || isOfTypedSelector ? refusal.Message : Of(refusal.Sentence);
     }
 
     /// <summary>The refusals of checked lines; null stays null.</summary>
@@ -60,9 +55,10 @@ internal static class SentenceText
         SentenceFacts.OfRule(var fault, null) => OfOver(fault),
         SentenceFacts.OfRule(var fault, var state) => $"{state} already: {fault}",
         SentenceFacts.SumTooHigh tooHigh => DescribeSum(tooHigh),
-        SentenceFacts.IdleSetting(_, []) => "that has no effect while all ratios of agents are 0%",
-        SentenceFacts.IdleSetting(_, var others) =>
-            $"that has no effect until you raise {string.Join(" or ", others.Select(LabelOf))}",
+        SentenceFacts.IdleSetting(var name, []) =>
+            $"{LabelOf(name)} has no effect while all ratios of agents are 0%",
+        SentenceFacts.IdleSetting(var name, var others) => $"{LabelOf(name)} has no effect until "
+            + $"you raise {string.Join(" or ", others.Select(LabelOf))}",
         SentenceFacts.Unnoticed(var detection, var field) =>
             $"the agent is back before the master notices, which takes {detection}; "
                 + $"raise \"{SettingText.FindLabel(field) ?? FieldText.LabelOf(field)}\"",
@@ -99,6 +95,16 @@ internal static class SentenceText
     /// <summary>The label of a setting is a sentence itself, and so needs quotes.</summary>
     private static string LabelOf(string name) =>
         SettingText.FindLabel(name) is { } label ? $"\"{label}\"" : FieldText.LabelOf(name);
+
+    /// <summary>Whether a key may have written a selector that matches nothing. Keys name their
+    /// targets by ids, and only tasks and offers vanish from under them.</summary>
+    private static bool MayBeOfKey(TargetKind kind, Selector selector, ActionRefusal refusal) =>
+        kind switch
+        {
+            TargetKind.Offer => true,
+            TargetKind.Task => selector.IsExact,
+            _ => selector.IsExact && refusal.Nearest.Count == 0,
+        };
 
     private static string DescribeWhyNoUndo(ActionInfo action) => action.Name switch
     {

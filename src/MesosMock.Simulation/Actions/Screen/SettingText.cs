@@ -77,6 +77,9 @@ internal static class SettingText
 
     public static string LabelOf(string setting) => Labels[setting];
 
+    /// <summary>The start of a story's step, which goes on with the agents.</summary>
+    public static string DescribeHit(string ratio) => $"the ratio \"{FindLabel(ratio)}\" hits";
+
     public static string Percent(double share) =>
         string.Create(CultureInfo.InvariantCulture, $"{share * 100:0.##}%");
 

@@ -39,7 +39,8 @@ internal sealed record TargetNames(string Long, string Short, int Count)
         }
 
         var line = context.Line;
-        var takesAll = context.Undone is null && line.Mode == TargetMode.All;
+        var takesAll = context.Undone is null && line.Mode == TargetMode.All
+            && context.Details.LeftOut == 0;
         return Of(kind, targets, takesAll ? line.Selectors : [], context.Simulator);
     }
 
@@ -63,7 +64,23 @@ internal sealed record TargetNames(string Long, string Short, int Count)
         Find(line.Action.Info.Targets, line.Selectors, simulator, line.Mode.Wanted);
 
     /// <summary>The targets of a line as it names them, without a look at the cluster.</summary>
-    public static TargetNames OfSelectors(IReadOnlyList<Selector> selectors)
+    public static TargetNames OfLine(ParsedAction line)
+    {
+        var names = OfSelectors(line.Selectors);
+        if (line.Action.Info.Targets is not { } kind || line.Selectors is [])
+        {
+            return names;
+        }
+
+        var all = names.Long == "all" ? $"all {SelectorParser.WordOf(kind)}s" : names.Long;
+        var text = line.Mode == TargetMode.All ? all : $"{line.Mode} of {all}";
+        return names with { Long = text };
+    }
+
+    /// <summary>Chooses the form of a verb that follows the names.</summary>
+    public string Verb(string singular, string plural) => IsPlural ? plural : singular;
+
+    private static TargetNames OfSelectors(IReadOnlyList<Selector> selectors)
     {
         if (selectors is [{ Kind: { } kind, Fields: [], Names: [{ IsOpen: false } name] }])
         {
@@ -73,9 +90,6 @@ internal sealed record TargetNames(string Long, string Short, int Count)
         var text = ShortNames.Of(string.Join(' ', selectors));
         return new(text, text, Count: 0);
     }
-
-    /// <summary>Chooses the form of a verb that follows the names.</summary>
-    public string Verb(string singular, string plural) => IsPlural ? plural : singular;
 
     private static TargetNames Find(
         TargetKind? kind,

@@ -9,12 +9,13 @@ internal static class UndoText
     public const string RecordIsComplete = "the record is complete";
 
     /// <summary>What the undo of an active action would do, such as <c>bring S3 back</c>.</summary>
-    public static string LabelOf(PastAction past)
+    public static string LabelOf(PastAction past, AgentOutages outages)
     {
         var details = past.Details;
         var names = NameActiveTargets(past).Short;
         return past.Info.Name switch
         {
+            "agents kill" when HidesOutage(past, outages) => $"undo the kill of {names}",
             "agents kill" or "agents partition" or "agents restart" => $"bring {names} back",
             "agents drain" => $"end the drain of {names}",
             "agents deactivate" => $"reactivate {names}",
@@ -94,7 +95,7 @@ internal static class UndoText
         // A changed ratio is back at its configured value, which the last snapshot does not show.
         var names = left.Select(change => change.ConfiguredText).OfType<string>();
         return left is []
-            ? $"failures undone, and ended: {ActionText.List([.. ended.Select(one => one.Text)])}"
+            ? $"all is undone, including: {ActionText.List([.. ended.Select(one => one.Text)])}"
             : $"failures undone; press {key} again to end: {ActionText.List([.. names])}";
     }
 
@@ -112,6 +113,10 @@ internal static class UndoText
         var removed = $"breakpoint at {details.Name} removed";
         return details.GoesOn ? $"{removed}; {AnswerText.OfGoingOn(details)}" : removed;
     }
+
+    private static bool HidesOutage(PastAction kill, AgentOutages outages) =>
+        kill.ActiveEffects.Any(
+            effect => effect.Target is Agent agent && outages.FindEarlier(agent) is not null);
 
     /// <summary>Some targets of an action may be well again.</summary>
     private static TargetNames NameActiveTargets(PastAction past)

@@ -129,8 +129,7 @@ internal sealed class FaultRule
         State is FaultState.Armed or FaultState.Spent || _forcedFirings > 0 || Fired > 0;
 
     private bool HasLostTargets => FixedTargets.Count > 0 && FixedTargets.All(target =>
-        target is Agent { IsPresent: false } or Agent { IsReplaced: true }
-            or Framework { UnregisteredAt: not null });
+        target is Agent { KeepsItsId: false } or Framework { UnregisteredAt: not null });
 
     /// <summary>A note if the fault rule's mode asks for one target but the rule may hit more; else
     /// null.</summary>

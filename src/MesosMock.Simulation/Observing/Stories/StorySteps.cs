@@ -247,7 +247,10 @@ internal sealed partial record StepText(
             { FaultMoment: FaultMoment.Expired, Type: not Failover } =>
                 new(StoryStepKind.Cluster, $"fault {entry.Type} is over"),
             { Kind: JournalKind.Draw, Agent: { } hit } =>
-                new(StoryStepKind.Cluster, $"the ratio {entry.Type} hits", hit) { Noun = "agent" },
+                new(StoryStepKind.Cluster, SettingText.DescribeHit(entry.Type), hit)
+                {
+                    Noun = "agent",
+                },
             { Agent: { } agent, Content: AgentChange change } => OfAgent(agent, change),
             { Kind: JournalKind.Note, Type: JournalEntry.OfMaster, Detail: { } text } =>
                 new(StoryStepKind.Cluster, ShortenMasterIds(text)),

@@ -84,12 +84,11 @@ internal sealed class NoOfferText(
 
     private NoOfferWords OfAgentAway()
     {
-        var condition = agent.View.Condition;
         var state = hasReleasedWords
-            ? AgentConditions.ReleasedWordOf(condition)
-            : AgentConditions.WordOf(condition);
+            ? AgentConditions.ReleasedWordOf(agent.View, agent.Outage?.Kind)
+            : AgentConditions.WordOf(agent.View.Condition);
         var words = OfAgent(state, "agents heal");
-        if (!agent.IsPresent || agent.IsReplaced)
+        if (!agent.KeepsItsId)
         {
             return words with { EndLine = null, Advice = "\"agents add\" adds another agent" };
         }
