@@ -73,7 +73,7 @@ public sealed class FirstCommandTests
         await screen.PressAsync("Enter");
         await screen.WaitForAsync("Exported from the console");
         await screen.PressAsync("Escape");
-        await screen.WaitForAsync("E to export it as a test");
+        await screen.WaitForAsync("f fail/drop task");
         await screen.PressAsync("q", "Enter");
         await screen.WaitForMatchAsync("(?s)2 verdicts: 1 pass, 1 fail.*pass replay of");
         return scenes;
