@@ -52,8 +52,8 @@ internal static class KeyActions
 
         var agents = line.Selectors.SelectMany(simulator.ActionTargets.Agents).ToList();
         var haveAllEnded = agents.Count > 0 && !agents.Exists(agent => agent.KeepsItsId);
-        return haveAllEnded
-            ? ActionRunner.Refuse(ActionRefusal.FromReason(AgentRefusals.OfEnded(agents[0])))
+        return haveAllEnded && AgentRefusals.OfEnded(agents[0]) is { } reason
+            ? ActionRunner.Refuse(ActionRefusal.FromReason(reason))
             : null;
     }
 
