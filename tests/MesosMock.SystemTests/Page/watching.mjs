@@ -159,7 +159,7 @@ test("behind a mapped port it tells that the mock is gone, and finds the next on
   port = second.port;
 
   await sees(page, "#seed", "8");
-  await sees(page, "#events", "time speed 2");
+  await sees(page, "#events", "time runs at 2x");
   assert.doesNotMatch(await page.locator("#events, #buttons").allInnerTexts() + "", /S4/);
   assert.ok(await button(page, "Partition").isEnabled());
 });

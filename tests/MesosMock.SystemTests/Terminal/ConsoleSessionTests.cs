@@ -67,7 +67,7 @@ public sealed class ConsoleSessionTests
         await screen.PressAsync("Enter");
         await screen.WaitForAsync("left, then 0%");
         await screen.PressAsync("u");
-        await screen.WaitForAsync("undone: set ratios");
+        await screen.WaitForAsync("tasks no longer fail");
     }
 
     private static async Task RescindAndKillAsync(TmuxScreen screen, Process node)

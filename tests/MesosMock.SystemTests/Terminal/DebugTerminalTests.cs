@@ -45,7 +45,7 @@ public sealed class DebugTerminalTests
         await WriteAsync(screen, "recovery.toml", $"name = 'edited'\n{Recovery}");
         await WriteAsync(screen, "framework.py", Mended);
         await screen.EnterAsync(":break event(UPDATE, state=FAILED)");
-        await screen.WaitForAsync("breakpoint 1");
+        await screen.WaitForAsync("breakpoint set at UPDATE");
         await screen.PressAsync(".");
         await screen.WaitForAsync("\"update\"");
         await screen.PressAsync(",");

@@ -36,7 +36,7 @@ public sealed class ExportTerminalTests
         await screen.WaitForAsync("mesosmock scenario run scenario.toml -- YOUR-FRAMEWORK '{url}'");
         var text = await File.ReadAllTextAsync(file);
         await screen.PressAsync("q", "u");
-        await screen.WaitForAsync("undid");
+        await screen.WaitForAsync("S0 is back");
         await screen.PressAsync("E");
         await screen.WaitForAsync("scenario-2.toml");
         await screen.TypeAsync("scenario.toml\r");

@@ -39,12 +39,15 @@ public sealed class UndoKeyTests
     [Fact]
     public void It_reaches_a_task_that_a_new_master_does_not_know()
     {
-        _console.Press("4 x i").Run.Act("master failover --gap 1m", 0);
-
+        _console.Press("4 x i");
         var unhealthy = _console.Run.Stories[0].Sequence;
+        _console.Run.Act("agents partition agent({agent}) --return-after 1h", 5);
+        _console.Run.Act("master failover", 20);
+        Assert.Contains(Active, text => text.Contains("unhealthy"));
+
         _console.Run.Act($"undo {unhealthy}", 0);
 
-        Assert.Equal(["master failover"], Active);
+        Assert.DoesNotContain(Active, text => text.Contains("unhealthy"));
     }
 
     [Fact]
