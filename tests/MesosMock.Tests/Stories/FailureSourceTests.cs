@@ -194,7 +194,8 @@ public sealed class FailureSourceTests
         var story = run.Wait(50);
 
         Assert.Single(run.Stories);
-        Assert.Contains(story.Steps, step => step.Text.Contains("the ratio agent_gone hits"));
+        Assert.Contains(
+            story.Steps, step => step.Text.Contains("the ratio \"agents are marked gone\" hits"));
         Assert.Contains("agents gone task(", run.Export(story.Sequence));
     }
 
