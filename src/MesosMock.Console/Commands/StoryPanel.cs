@@ -34,6 +34,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     private ConsoleContext Context => app.Context;
 
+    private WarningLines Warnings => new(app, _fitter);
+
     public IReadOnlyList<ToneText> Write(Size size)
     {
         if (Context.View is not { } view)
@@ -129,7 +131,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             warningsMax = 0;
         }
 
-        var lines = FitWarnings(view, size with { Height = warningsMax });
+        var lines = Warnings.Fit(view, size with { Height = warningsMax });
         if (!hasStories && lines.Count == 0)
         {
             var start = Context.IsReadOnly
@@ -164,7 +166,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     {
         List<ToneText> lines =
             [.. StartPanel.Welcome(Context, view).SelectMany(line => line.Wrap(size.Width, wrap))];
-        lines.AddRange(FitWarnings(view, size with { Height = size.Height - lines.Count }));
+        lines.AddRange(Warnings.Fit(view, size with { Height = size.Height - lines.Count }));
         if (view.Stories.Any(story => story.Source == StorySource.Action))
         {
             AddStories(lines, view, size);
@@ -252,33 +254,6 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return [.. lines.TakeLast(height)];
     }
 
-    /// <summary>Fits the warnings into the panel. If the reasons why nothing launches are cut, the
-    /// last row says where to read them.</summary>
-    private List<ToneText> FitWarnings(ClusterView view, Size size)
-    {
-        if (size.Height <= 0)
-        {
-            return [];
-        }
-
-        List<ToneText> lines = [.. StepLines.Cut(WriteWarnings(view, size.Width), size.Height)];
-        if (size.Height > 2 && WriteLaunchReasons(view, size.Width).Count() > size.Height)
-        {
-            lines[^1] = new TextLine().Add(Tone.Dim, "… press ")
-                .Add(Tone.Key, app.KeyOf(RowKeys.Describe))
-                .Add(Tone.Dim, " on the framework or an agent for the rest").Finish();
-        }
-
-        return lines;
-    }
-
-    private IEnumerable<ToneText> WriteLaunchReasons(ClusterView view, int width) =>
-        (view.OfferReport?.Warnings ?? []).SelectMany(note => new TextLine()
-            .Add(Tone.Changing, note.Text)
-            .Add(Tone.Text, note.Advice is "" ? "" : $"; {note.Advice}")
-            .Finish()
-            .Wrap(width, wrap));
-
     /// <summary>Warnings get a third of the rows, or all the rows that the stories and the hint
     /// leave empty.</summary>
     private int CountRowsForWarnings(ClusterView view, Size size)
@@ -340,7 +315,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         var room = height - state.Count;
         var story = CheckStory.Of(run, view.Stories);
         ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
-        var warnings = FitWarnings(view, size with { Height = room - lines.Length });
+        var warnings = Warnings.Fit(view, size with { Height = room - lines.Length });
         List<ToneText> all = [.. warnings, .. lines, .. state];
         if (nextCheck is not null)
         {
@@ -421,57 +396,5 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         }
 
         return line.Finish();
-    }
-
-    /// <summary>Writes the warnings: why frameworks launch nothing, their worst lint finding and
-    /// their overdue calls.</summary>
-    private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
-    {
-        var ofEarlierId = RestartHints.WarnOfEarlierId(Context)?.Wrap(width, wrap) ?? [];
-        foreach (var line in ofEarlierId.Concat(WriteLaunchReasons(view, width)))
-        {
-            yield return line;
-        }
-
-        // The story of a disconnection already says that the framework is disconnected.
-        var hasStories = view.Stories.Count > 0;
-        bool IsInStory(FrameworkWait wait) => hasStories && wait.Kind == WaitKind.Subscribe;
-        FrameworkWait[] waits = [.. view.Waits.Where(wait => !IsInStory(wait))];
-
-        // If stories are shown, only one line may be left for warnings. Show an overdue call there,
-        // because the status line already counts the lint findings.
-        var hidesFinding = hasStories && waits.Length > 0;
-        var shown = view.StoriesByLastAction.TakeLast(1);
-        var told = shown.SelectMany(story => story.Findings).Select(one => one.Rule).ToList();
-        var untold = view.Lint.From(Severity.Warning).Where(one => !told.Contains(one.Rule));
-        if (!hidesFinding && untold.FirstOrDefault() is { } worst)
-        {
-            var title = $"{Context.Hints.Lint}: lint {FindingText.TitleOf(worst)}: ";
-            var finding = new TextLine()
-                .Add(FindingText.ToneOf(worst), title)
-                .Add(Tone.Text, FindingText.MessageOf(worst));
-            foreach (var line in _fitter.Fit(finding.Finish()).Wrap(width, wrap))
-            {
-                yield return line;
-            }
-        }
-
-        foreach (var wait in waits)
-        {
-            if (wait.Kind != WaitKind.Acknowledge || !told.Contains(AckMissing.Id))
-            {
-                var overdue = ShortNames.Of(WaitWords.Tell(wait, view.Now));
-                yield return _fitter.Fit(ToneText.Of(Tone.Changing, overdue));
-            }
-
-            // Show the advice for the longest overdue call, which usually helps most.
-            if (wait == waits[0])
-            {
-                foreach (var line in wrap(WaitWords.Advise(wait, view.Now), width - 2))
-                {
-                    yield return ToneText.Of(Tone.Dim, $"  {line}");
-                }
-            }
-        }
     }
 }
