@@ -25,6 +25,7 @@ internal sealed class ConsoleApp
         {
             pane.FindKey = name => Context.KeyOf(name, BindingsOf(pane));
             pane.MayAct = () => !Context.IsReadOnly;
+            pane.HasFocus = () => Pane == pane;
             pane.FindOwnKey = () => Context.Hints.FindPaneKey(pane.Number);
         }
     }

@@ -25,6 +25,9 @@ internal abstract class Pane(char number, string title)
     /// <summary>Tells whether the console may act, so that a pane may offer an action.</summary>
     public Func<bool> MayAct { get; set; } = () => true;
 
+    /// <summary>Tells whether the keys go to this pane.</summary>
+    public Func<bool> HasFocus { get; set; } = () => true;
+
     /// <summary>The title, after the key that opens the pane.</summary>
     public string Label => FindOwnKey() is { } key ? $"{key} {title}" : title;
 
@@ -33,9 +36,6 @@ internal abstract class Pane(char number, string title)
 
     /// <summary>Whether the pane currently has a tab.</summary>
     public virtual bool IsListed => true;
-
-    /// <summary>Whether the parts that share the screen with the pane should keep small.</summary>
-    public virtual bool NeedsManyRows => false;
 
     /// <summary>The pane's search text; null if its rows cannot be filtered.</summary>
     public virtual string? Filter => null;
@@ -78,6 +78,9 @@ internal abstract class Pane(char number, string title)
     /// <summary>Whether a typed word means this pane.</summary>
     public virtual bool IsCalled(string name) =>
         title.Equals(name, StringComparison.OrdinalIgnoreCase) || name == $"{number}";
+
+    /// <summary>The rows that the pane needs at the top of a screen that it shares.</summary>
+    public virtual int CountRowsNeeded(BoardRoom room) => room.RowsShared;
 
     /// <summary>Updates counters that are needed even while the pane is hidden.</summary>
     public virtual void Watch(ClusterView view)
@@ -127,6 +130,12 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
     /// and an unfocused pane shows the newest rows.</summary>
     public virtual bool Follows => false;
 
+    /// <summary>Whether the list stands below the board from the start.</summary>
+    public virtual bool IsOnFirstScreen => false;
+
+    /// <summary>Whether the stories should keep small in a small terminal.</summary>
+    public virtual bool NeedsManyRows => false;
+
     /// <summary>Minimum height of the detail area below the list; 0 for none.</summary>
     public virtual int DetailRows => 6;
 
@@ -138,6 +147,12 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
 
     /// <summary>Whether the detail area fills most of the pane's height.</summary>
     public bool IsDetailed { get; protected set; }
+
+    /// <summary>Whether the pane has room for its detail area.</summary>
+    public bool ShowsDetail { get; set; }
+
+    /// <summary>Stands below the panes in place of a detail area; empty for nothing.</summary>
+    public virtual string ShortDetail => "";
 
     /// <summary>The placeholder shown while the list is empty.</summary>
     public abstract Placeholder Placeholder { get; }

@@ -10,6 +10,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     private const int VisitsMax = 50;
 
     private readonly List<(Pane Pane, string? Filter)> _visits = [];
+    private readonly ListPane _offers = panes.OfType<ListPane>().First(one => one.IsOnFirstScreen);
 
     // The pane and search text that Enter drilled down to; Esc goes back.
     private (Pane Pane, string? Filter)? _drillDown;
@@ -27,7 +28,10 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     /// <summary>The list that was opened last; initially that of the offers.</summary>
     public ListPane List { get; private set; } =
-        panes.OfType<ListPane>().First(pane => pane.Targets == TargetKind.Offer);
+        panes.OfType<ListPane>().First(pane => pane.IsOnFirstScreen);
+
+    /// <summary>Whether that list needs the place of Offers and Ratios.</summary>
+    public bool HasOtherList => !List.IsOnFirstScreen || List.IsDetailed;
 
     public ScreenLayout Layout { get; private set; }
 
@@ -100,12 +104,11 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
             {
                 cost += pane.TakeCost();
                 pane.Update(view);
+                if (pane != Focused)
+                {
+                    pane.ReleaseRow();
+                }
             }
-        }
-
-        if (List != Focused)
-        {
-            List.ReleaseRow();
         }
 
         return cost;
@@ -141,7 +144,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         var whole = ScreenLayout.Of(body, this, summaryRows);
         var granted = whole.Board.Bottom == body.Bottom ? Math.Min(noteRows, 1) : noteRows;
         var free = body with { Height = Math.Max(0, body.Height - granted) };
-        Layout = whole.Board.IsEmpty
+        Layout = whole.HasOnlyList
             ? ScreenLayout.Of(free, this, summaryRows)
             : whole.Above(free.Bottom);
         if (view is not null)
@@ -155,15 +158,16 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         return granted;
     }
 
-    private bool IsShown(Pane pane)
+    /// <returns>An empty rectangle if the pane is not shown.</returns>
+    public Rectangle AreaOf(Pane pane) => pane switch
     {
-        if (pane == Board)
-        {
-            return !Layout.Board.IsEmpty;
-        }
+        _ when pane == Board => Layout.Board,
+        ListPane { IsOnFirstScreen: true } when Layout.HasPair =>
+            pane == _offers ? Layout.Offers : Layout.Ratios,
+        _ => pane == List ? Layout.List : Rectangle.Empty,
+    };
 
-        return pane == List && !Layout.List.IsEmpty;
-    }
+    private bool IsShown(Pane pane) => !AreaOf(pane).IsEmpty;
 
     private void Focus(Pane pane)
     {

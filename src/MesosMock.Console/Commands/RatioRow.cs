@@ -106,8 +106,8 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
         var jobs = state == TaskState.Dropped ? "launches" : "jobs";
         return new(
             key, $"ratio of tasks that get TASK_{name}",
-            $"This ratio of the {jobs} gets TASK_{name}. When you set it, the same ratio of the "
-                + $"running services gets it now, and again every {ServiceRatio.UsualInterval}.")
+            $"This ratio of the {jobs} gets TASK_{name}. The running services get it in "
+                + $"the same ratio, at once and every {ServiceRatio.UsualInterval}.")
         {
             State = state,
             ShortName = name,

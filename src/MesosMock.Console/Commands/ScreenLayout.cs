@@ -3,14 +3,29 @@ using System.Drawing;
 namespace MesosMock.Console.Commands;
 
 /// <summary>
-/// The positions of the parts of the screen; an empty rectangle is not shown. A large terminal
-/// shows the board and a list together. A smaller terminal shows one at a time in the same area.
+/// The positions of the parts of the screen; an empty rectangle is not shown. From 120x30 on, the
+/// board, Offers and Ratios stand above the stories. Another list takes the place of those three,
+/// or in a large terminal that of Offers and Ratios. A small terminal shows one pane at a time.
 /// </summary>
 internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Rectangle Stories)
 {
-    // From this size on, the board and a list are shown together.
+    // The sizes of the body from which panes share it. The terminal has four more rows.
+    private const int SharedWidth = 120;
+    private const int SharedHeight = 26;
     private const int LargeWidth = 160;
     private const int LargeHeight = 36;
+
+    // The heights of Offers and Ratios: with three rows each, before the board gets rows for its
+    // chart, and with all ratios of tasks and agents and their explanation.
+    private const int PairRowsMin = 6;
+    private const int PairRowsBeforeChart = 7;
+    private const int PairRowsMax = 19;
+
+    // The spare rows that the board gets for its chart, unless Offers and Ratios leave more.
+    private const int ChartRowsMin = 6;
+    private const int ChartRowsMax = 8;
+
+    // The height of another list below the board.
     private const int ListRowsMin = 15;
 
     // Below this height, the pane takes all rows and no story is shown.
@@ -21,27 +36,34 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
 
     private const int FrameRows = 2;
 
-    // The height of the panels below a pane, as a percentage.
+    // The height of the stories as a percentage: below one pane, and below the shared screen.
     private const int PanelPercent = 36;
+    private const int SharedPanelPercent = 28;
     private const int PanelRowsMin = 5;
     private const int PanelRowsMax = 14;
 
     /// <summary>The size of the board before <see cref="Above"/> has cut it.</summary>
     public Size BoardSize { get; private init; } = Board.Size;
 
+    public Rectangle Offers { get; private init; }
+
+    public Rectangle Ratios { get; private init; }
+
+    /// <summary>Whether Offers and Ratios stand side by side.</summary>
+    public bool HasPair => !Ratios.IsEmpty;
+
+    /// <summary>Whether a list has the screen for itself, but for a summary of the stories.
+    /// </summary>
+    public bool HasOnlyList => Board.IsEmpty && Stories.Height <= PanelRowsMin;
+
     /// <param name="body">The area between the tabs and the last action.</param>
     /// <param name="deck">The panes.</param>
     /// <param name="summaryRows">The rows that a short panel needs; 0 without a story.</param>
     public static ScreenLayout Of(Rectangle body, PaneDeck deck, int summaryRows)
     {
-        if (!deck.IsZoomed && body is { Width: >= LargeWidth, Height: >= LargeHeight })
+        if (!deck.IsZoomed && body is { Width: >= SharedWidth, Height: >= SharedHeight })
         {
-            var listRows = deck.Board.NeedsManyRows
-                ? Math.Max(body.Height / 3, ListRowsMin)
-                : body.Height * 3 / 5;
-            var (board, below) = SplitRows(body, listRows);
-            var (list, stories) = SplitColumns(below, right: body.Width * 2 / 5);
-            return new(board, list, stories);
+            return Share(body, deck);
         }
 
         var isOnBoard = deck.Focused == deck.Board;
@@ -59,6 +81,43 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
 
         Rectangle Cut(Rectangle area) =>
             area.Bottom > bottom ? area with { Height = bottom - area.Y } : area;
+    }
+
+    private static ScreenLayout Share(Rectangle body, PaneDeck deck)
+    {
+        var panelRows = Math.Min(body.Height * SharedPanelPercent / 100, PanelRowsMax);
+        var (panes, panel) = SplitRows(body, panelRows);
+        var isOnBoard = deck.Focused == deck.Board;
+        var isLarge = body is { Width: >= LargeWidth, Height: >= LargeHeight };
+        if (deck.HasOtherList && !isLarge && !isOnBoard)
+        {
+            return new(Board: Rectangle.Empty, List: panes, panel);
+        }
+
+        var rowsAbovePair = panes.Height - PairRowsMin;
+        var needed = deck.Board.CountRowsNeeded(new(body.Width, rowsAbovePair, panes.Height));
+        var boardRows = needed + CountChartRows(spare: panes.Height - needed);
+        if (deck.HasOtherList && isLarge)
+        {
+            var (top, below) = SplitRows(body, Math.Max(body.Height - boardRows, ListRowsMin));
+            var (list, stories) = SplitColumns(below, right: body.Width * 2 / 5);
+            return new(top, list, stories);
+        }
+
+        if (boardRows > rowsAbovePair && isOnBoard)
+        {
+            return new(Board: panes, List: Rectangle.Empty, panel);
+        }
+
+        var (board, pair) = SplitRows(panes, Math.Max(panes.Height - boardRows, PairRowsMin));
+        var (offers, ratios) = SplitColumns(pair, right: body.Width * 2 / 5);
+        return new(board, List: Rectangle.Empty, panel) { Offers = offers, Ratios = ratios };
+    }
+
+    private static int CountChartRows(int spare)
+    {
+        var rows = Math.Min(spare - PairRowsBeforeChart, ChartRowsMax);
+        return rows < ChartRowsMin ? 0 : Math.Max(rows, spare - PairRowsMax);
     }
 
     private static int PanelRowsOf(int height, bool isOnBoard, int summaryRows)
@@ -93,3 +152,9 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
         return (left, area with { X = left.Right, Width = right });
     }
 }
+
+/// <summary>What the board may take of a screen that it shares, with its frame.</summary>
+/// <param name="Width">The columns.</param>
+/// <param name="RowsShared">The most rows that leave room for Offers and Ratios.</param>
+/// <param name="RowsAlone">The rows if those give way.</param>
+internal readonly record struct BoardRoom(int Width, int RowsShared, int RowsAlone);

@@ -17,13 +17,16 @@ internal sealed class OffersPane : TablePane<OfferRow>
     {
         Columns =
         [
-            new("OFFER", 9, (row, line) => line.Add(row.Offer.Id.Value))
+            new("OFFER", 6, (row, line) => line.Add(row.Offer.Id.Value))
             {
                 IsId = true,
                 HasShortNames = true,
+                WriteShown = (row, line) => line.Add(ShortId.Of(row.Offer.Id.Value)),
             },
-            new("FRAMEWORK", 13, (row, line) => line.Add(NameOf(row.Offer.FrameworkId)))
+            new("FRAMEWORK", 10, (row, line) => line.Add(NameOf(row.Offer.FrameworkId)))
             {
+                IsWide = true,
+                GrowthMax = 3,
                 Priority = 1,
             },
             new("AGENT", 5, (row, line) => line.Add(ShortId.Of(row.Offer.AgentId.Value))),
@@ -38,9 +41,11 @@ internal sealed class OffersPane : TablePane<OfferRow>
                 Number = row => row.HeldFor(Now).TotalMilliseconds,
                 Priority = 1,
             },
-            new("RESULT", 19, (row, line) => line.Add(row.Result)) { IsWide = true },
+            new("RESULT", 18, (row, line) => line.Add(row.Result)) { IsWide = true },
         ];
     }
+
+    public override bool IsOnFirstScreen => true;
 
     protected override IReadOnlyList<TableColumn<OfferRow>> Columns { get; }
 
@@ -55,7 +60,9 @@ internal sealed class OffersPane : TablePane<OfferRow>
     {
         var followsAgent = Model.TrySelected(out var before)
             && (before.End is null || KeyOf(before) == _waitsOn);
-        _hasUserChosen |= Model.Selected > 0;
+
+        // Beside another pane, the list shows its newest offers.
+        _hasUserChosen = HasFocus() && (_hasUserChosen || Model.Selected > 0);
         _waitsOn = null;
         base.Update(view);
         if (!_hasUserChosen)
@@ -88,7 +95,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
     {
         base.WriteNote(line);
         var unoffered = View?.OfferReport?.Agents.FirstOrDefault(note => note.Reasons.Count > 0);
-        if (unoffered is not null)
+        if (unoffered is not null && HasFocus())
         {
             line.Add($" · {ShortId.Of(unoffered.Agent.Value)}: {unoffered.Reasons[0]}");
         }

@@ -32,10 +32,12 @@ internal sealed class RatiosPane : TablePane<RatioRow>
                 GrowthMax = 0,
             },
             new("", 6, WriteBar) { Priority = 1 },
-            new("APPLIES TO", 20, WriteScope) { IsWide = true, GrowthMax = 22, WidthMin = 20 },
-            new("JOBS HIT", 10, WriteSeen) { Priority = 2 },
+            new("APPLIES TO", 20, WriteScope) { IsWide = true, GrowthMax = 22, Priority = 2 },
+            new("JOBS HIT", 10, WriteSeen) { Priority = 3 },
         ];
     }
+
+    public override bool IsOnFirstScreen => true;
 
     public override bool NeedsManyRows => true;
 
@@ -44,6 +46,8 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     public override int DetailRowsMax => DetailRows;
 
     public override int RowsBeforeDetail => RatioRow.First.Count;
+
+    public override string ShortDetail => Model.TrySelected(out var row) ? DescribeEffect(row) : "";
 
     protected override bool IsPlain => true;
 
@@ -54,9 +58,17 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     public override void Watch(ClusterView view) => _seen.Watch(view);
 
     /// <summary>A digit opens a pane, so the frame says how to type a value.</summary>
-    public override void WriteNote(TextLine line) => line.Add(MayAct()
-        ? $"press {FindKey("open")} to type a value, {FindKey("less")} or {FindKey("more")} to step"
-        : "");
+    public override void WriteNote(TextLine line)
+    {
+        if (!MayAct() || !HasFocus())
+        {
+            return;
+        }
+
+        var steps = $"{FindKey("less")} or {FindKey("more")} to step";
+        var whole = $"press {FindKey("open")} to type a value, {steps}";
+        line.Add(whole.Length <= line.Room ? whole : $"press {steps}");
+    }
 
     public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
         _wrap = text => wrap(text, width);

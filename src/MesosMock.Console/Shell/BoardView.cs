@@ -83,7 +83,7 @@ internal sealed class BoardView(BoardPane pane, ConsoleApp app, Func<Look> look)
             return false;
         }
 
-        app.Show(pane);
+        app.Context.Status.Clear();
         var hasHitTarget = pane.TryMoveCursorTo(place.X, place.Y);
         if (hasHitTarget && isRight)
         {

@@ -2,6 +2,7 @@ using Terminal.Gui.App;
 using Terminal.Gui.Input;
 using Terminal.Gui.ViewBase;
 using Command = Terminal.Gui.Input.Command;
+using Point = System.Drawing.Point;
 using Size = System.Drawing.Size;
 
 namespace MesosMock.Console.Shell;
@@ -16,6 +17,9 @@ internal sealed class ConsoleScreen : IDisposable
 
     // A click may slip by a column or two.
     private const int DragColumnsMin = 3;
+
+    private const MouseFlags FocusingFlags = MouseFlags.LeftButtonPressed
+        | MouseFlags.RightButtonClicked | MouseFlags.WheeledUp | MouseFlags.WheeledDown;
 
     private readonly IApplication _gui;
     private readonly ConsoleApp _app;
@@ -214,6 +218,12 @@ internal sealed class ConsoleScreen : IDisposable
     {
         IsStale = true;
         NoteDrag(mouse);
+        var isDrag = mouse.Flags.HasFlag(MouseFlags.PositionReport);
+        if (_dialogs.Count == 0 && !isDrag && (mouse.Flags & FocusingFlags) != 0)
+        {
+            FocusPaneAt(mouse.ScreenPosition);
+        }
+
         var isClickOutsideDialog = _dialogs.Count > 0
             && mouse.Flags.HasFlag(MouseFlags.LeftButtonClicked)
             && !_dialogs[^1].View.Frame.Contains(mouse.ScreenPosition);
@@ -227,6 +237,15 @@ internal sealed class ConsoleScreen : IDisposable
         if (isOnKeys || _dialogs[^1].View.Shown is not TypedDialog)
         {
             _app.Press("Esc");
+        }
+    }
+
+    private void FocusPaneAt(Point point)
+    {
+        var pane = _app.Deck.Panes.FirstOrDefault(one => _app.Deck.AreaOf(one).Contains(point));
+        if (pane is not null && pane != _app.Pane)
+        {
+            _app.Focus(pane);
         }
     }
 

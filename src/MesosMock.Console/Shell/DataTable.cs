@@ -158,18 +158,19 @@ internal sealed class DataTable : View
             return false;
         }
 
+        // A click that gives the focus must neither sort the list nor set a ratio.
         var (column, x, width, _) = ColumnPositions().Last(cell => cell.X <= place.X);
         var row = _model.Top + place.Y - _titleRows;
         if (place.Y < _titleRows)
         {
-            if (column > SignColumn)
+            if (column > SignColumn && IsActive)
             {
                 TitleClicked?.Invoke(ModelColumnOf(column));
             }
         }
         else if (row < _model.Count)
         {
-            var isSelected = row == _model.Selected;
+            var isSelected = IsActive && row == _model.Selected;
             _model.Select(row);
             if (isRight)
             {

@@ -91,6 +91,10 @@ internal sealed class Header(ConsoleApp app, Action<TextLine> writeFrameTimes)
         {
             line.Add(' ').Add(Tone.Failed, app.Pane.FilterProblem);
         }
+        else if (app.Pane is ListPane { ShowsDetail: false } list && app.Deck.Layout.HasPair)
+        {
+            line.Add(' ').Add(Tone.Dim, list.ShortDetail);
+        }
 
         return true;
     }

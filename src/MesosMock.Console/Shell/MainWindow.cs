@@ -104,7 +104,10 @@ internal sealed class MainWindow : Runnable
     public void RedrawAll()
     {
         _board.RedrawAll();
-        _lists[_app.Deck.List].RedrawAll();
+        foreach (var list in _lists.Values)
+        {
+            list.RedrawAll();
+        }
     }
 
     /// <summary>Skips the clearing while lines and panes cover the whole window.</summary>
@@ -120,10 +123,11 @@ internal sealed class MainWindow : Runnable
 
         foreach (var (pane, view) in _lists)
         {
-            view.Visible = pane == _app.Deck.List && !layout.List.IsEmpty;
+            var area = _app.Deck.AreaOf(pane);
+            view.Visible = !IsTiny && !area.IsEmpty;
             if (view.Visible)
             {
-                view.Show(layout.List);
+                view.Show(area);
             }
         }
 

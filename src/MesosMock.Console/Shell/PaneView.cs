@@ -34,9 +34,9 @@ internal sealed class PaneView : FramedView
         _app = app;
         _table = new DataTable(pane.Table, look)
         {
-            TitleClicked = OnTitleClicked,
-            RowPointed = OnRowPointed,
-            MenuWanted = OnMenuWanted,
+            TitleClicked = pane.SortBy,
+            RowPointed = (place, column, share) => pane.Point(place, column, share, app.Context),
+            MenuWanted = () => app.Run("chaos"),
         };
         _placeholder = new LineView(look, WritePlaceholder) { X = 3 };
         _picture = new LineView(look, WritePicture);
@@ -55,6 +55,7 @@ internal sealed class PaneView : FramedView
         _pane.FitRows(area.Width - ListMargin, ToneDrawing.Wrap);
         _pictureLines = DrawPicture(area);
         var detail = DetailRowsOf(area.Height - _pictureLines.Count);
+        _pane.ShowsDetail = detail > 0;
         ArrangeParts(area, _pictureLines.Count, detail);
         _picture.Refresh();
         if (detail > 0)
@@ -151,31 +152,5 @@ internal sealed class PaneView : FramedView
         var placeholder = _pane.Placeholder;
         line.Add(Tone.Dim, IsFocused ? placeholder.FullText : placeholder.Reason);
         return index == 0;
-    }
-
-    private void OnTitleClicked(int column)
-    {
-        FocusPane();
-        _pane.SortBy(column);
-    }
-
-    private void OnRowPointed(int place, int column, double share)
-    {
-        FocusPane();
-        _pane.Point(place, column, share, _app.Context);
-    }
-
-    private void OnMenuWanted()
-    {
-        FocusPane();
-        _app.Run("chaos");
-    }
-
-    private void FocusPane()
-    {
-        if (!IsFocused)
-        {
-            _app.Focus(_pane);
-        }
     }
 }

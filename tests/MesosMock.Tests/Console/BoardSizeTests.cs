@@ -7,7 +7,7 @@ namespace MesosMock.Tests.Console;
 [Trait(Tier.Name, Tier.Verdicts)]
 public sealed class BoardSizeTests
 {
-    /// <summary>Numbers of agents that are cards, rows, tiles and cells in two racks at 120x35.
+    /// <summary>Numbers of agents that are cards, rows, tiles and cells in two racks at 120x37.
     /// </summary>
     public static TheoryData<int, string> Sizes =>
         new() { { 6, "Card" }, { 24, "Row" }, { 60, "Tile" }, { 240, "Cell" } };
@@ -47,7 +47,7 @@ public sealed class BoardSizeTests
     public void Clicks_and_keys_work_on_a_task_an_offer_an_agent_and_a_group(
         int agents, string size)
     {
-        var console = new BoardConsole(new(agents, racks: 2), 120, 35);
+        var console = new BoardConsole(new(agents, racks: 2), 120, 37);
         Assert.Equal(size, $"{console.Board.Layout.Size}");
 
         console.Click(BoardKind.Agent, target => target.Agent!.Name == "S1").Press("x i");
@@ -69,7 +69,7 @@ public sealed class BoardSizeTests
     public void The_cursor_keeps_the_symbol_and_the_colour_of_a_dead_agent(int agents, string size)
     {
         var theme = new ThemeFiles().Find("terminal").Theme;
-        var console = new BoardConsole(new(agents, racks: 2), 120, 35, theme);
+        var console = new BoardConsole(new(agents, racks: 2), 120, 37, theme);
         console.Click(BoardKind.Agent, target => target.Agent!.Name == "S1").Press("K y").Wait(2);
 
         var area = console.Board.Picture.Selected!.Area;
@@ -94,7 +94,7 @@ public sealed class BoardSizeTests
     [Theory]
     [InlineData(80, 24, 1, @"│S17\? \?\?\?│S25 ◇●●●│")]
     [InlineData(120, 35, 4, @"│S17\?  \?\?\? ░+│S19 ◇ ●●● +│")]
-    [InlineData(120, 35, 1, @"│S17 \? +\?\?\? ░+│S\d+ ■··· ◇ ●●● +│")]
+    [InlineData(119, 35, 1, @"│S17 \? +\?\?\? ░+│S\d+ ■··· ◇ ●●● +│")]
     public void A_tile_sets_its_tasks_apart_from_its_trouble_and_from_the_next_agent(
         int width, int height, int racks, string line)
     {

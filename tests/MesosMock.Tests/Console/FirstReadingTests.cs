@@ -149,7 +149,8 @@ public sealed class FirstReadingTests
     {
         var console = new PlayedConsole(120, 35);
 
-        Assert.DoesNotMatch(@"Lint|time limit|verdict[s:]\W*\d| 0 [a-z]|export", console.Screen);
+        Assert.DoesNotMatch(
+            @"Lint|time limit|verdict[s:]\W*\d| 0 (?!ms)[a-z]|export", console.Screen);
         Assert.Contains("9 Lint", new PlayedConsole(120, 35, Bug.HoldsOffers).Wait(400).Screen);
     }
 

@@ -37,7 +37,7 @@ public sealed class TrendChartTests
     [Fact]
     public void The_chart_follows_the_framework_under_the_cursor()
     {
-        var console = new BoardConsole(new(3), 120, 35);
+        var console = new BoardConsole(new(3), 120, 40);
         console.Cluster.Mesos.Subscribe("other");
 
         Assert.Contains("shop ━ services running", console.Wait(1).Screen);
@@ -49,7 +49,7 @@ public sealed class TrendChartTests
     public void A_queue_shows_its_finished_and_its_failed_jobs()
     {
         var console = JobsConsoleTests.Start(new(Purpose: Purpose.Queue));
-        console.Terminal.Resize(120, 35);
+        console.Terminal.Resize(120, 40);
         console.Run.AwaitRunningTask();
         console.Wait(0).Run.Act("tasks force task({task}) FAILED", 0);
 
@@ -67,10 +67,12 @@ public sealed class TrendChartTests
     [InlineData(5, 1, 80, 24, false)]
     [InlineData(5, 1, 100, 30, true)]
     [InlineData(60, 1, 100, 30, false)]
-    [InlineData(60, 4, 120, 35, true)]
+    [InlineData(60, 4, 119, 35, true)]
     [InlineData(240, 6, 80, 24, true)]
-    [InlineData(5, 1, 120, 35, true)]
-    [InlineData(24, 1, 120, 35, true)]
+    [InlineData(2, 1, 120, 35, true)]
+    [InlineData(5, 1, 120, 35, false)]
+    [InlineData(5, 1, 120, 40, true)]
+    [InlineData(24, 1, 120, 50, true)]
     [InlineData(60, 1, 200, 55, true)]
     [InlineData(5000, 1, 80, 24, false)]
     public void The_chart_takes_spare_room_and_costs_the_agents_no_size(

@@ -12,7 +12,7 @@ public sealed class UnconfirmedTaskTests
     [InlineData(240, "[▸ ]✖")]
     public void The_board_does_not_show_them_as_running(int agents, string look)
     {
-        var screen = new BoardConsole(new(agents, racks: 2), 120, 35).Act(Kill).Screen;
+        var screen = new BoardConsole(new(agents, racks: 2), 120, 37).Act(Kill).Screen;
 
         Assert.Matches(look, screen);
         Assert.DoesNotContain("● web-1.", screen);

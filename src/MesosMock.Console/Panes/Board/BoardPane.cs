@@ -11,13 +11,11 @@ internal sealed class BoardPane : Pane
     private const string NextTrouble = "next-trouble";
     private const string NothingSelected = "nothing is selected: the board is empty";
 
-    // This many cards fit above a list without taking rows from it.
-    private const int FewAgentsMax = 10;
-
     private readonly ConsoleSources _sources;
     private readonly RatiosPane _ratios;
 
     private BoardHead _head;
+    private BoardHeight _height;
     private Trends _trends = new();
     private Instant? _watchedRun;
     private BoardAgents _agents;
@@ -65,8 +63,6 @@ internal sealed class BoardPane : Pane
 
     public override TaskView? SelectedTask => _cursor.Task;
 
-    public override bool NeedsManyRows => _agents.All.Count > FewAgentsMax;
-
     /// <summary>Where the agents stand in the present picture.</summary>
     public BoardLayout Layout
     {
@@ -94,6 +90,8 @@ internal sealed class BoardPane : Pane
     // Earlier releases called this pane "overview".
     public override bool IsCalled(string name) =>
         base.IsCalled(name) || name.Equals("overview", StringComparison.OrdinalIgnoreCase);
+
+    public override int CountRowsNeeded(BoardRoom room) => _height.Choose(room, _scope, _view);
 
     public override void Watch(ClusterView view)
     {
@@ -124,6 +122,7 @@ internal sealed class BoardPane : Pane
         _head.Update(view);
         _agents.Update(view);
         _scope.OnNewStates();
+
         _cursor.Update(view, _scope);
     }
 
@@ -264,10 +263,12 @@ internal sealed class BoardPane : Pane
         KeyBinding.Rare("last", "End G PgDn", "moves to the end", _ => MoveToStop(^1)),
     ];
 
-    [MemberNotNull(nameof(_head), nameof(_agents), nameof(_scope), nameof(_cursor))]
+    [MemberNotNull(nameof(_head), nameof(_height))]
+    [MemberNotNull(nameof(_agents), nameof(_scope), nameof(_cursor))]
     private void StartAfresh()
     {
         _head = new(_sources);
+        _height = new(_head);
         _agents = new();
         _scope = new(_agents);
         _cursor = new(_agents);

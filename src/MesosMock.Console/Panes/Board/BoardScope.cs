@@ -13,6 +13,22 @@ internal sealed class BoardScope(BoardAgents all)
     /// <summary>The layout that <see cref="Arrange"/> has returned last.</summary>
     public BoardLayout Layout { get; private set; } = new(AgentSize.Card, [], Rectangle.Empty);
 
+    /// <summary>Whether the groups that nobody has asked for stay where they cost a size.</summary>
+    public bool KeepsUsualGroups
+    {
+        get;
+        set
+        {
+            _arrangedFor = value == field ? _arrangedFor : null;
+            field = value;
+        }
+    }
+
+    public IReadOnlyList<BoardAgent> AllAgents => all.All;
+
+    /// <summary>The user's choice of groups for all agents; null for the usual ones.</summary>
+    public Grouping? RequestForAll => _levels[0].Request;
+
     public bool IsInGroup => _levels.Count > 1;
 
     /// <summary>The group that fills the layout; null if that has all agents.</summary>
@@ -29,13 +45,15 @@ internal sealed class BoardScope(BoardAgents all)
 
         var agents = FindAgents();
         var level = _levels[^1];
-        var usual = new Grouping(BoardGroups.FindUsualKey(agents), IsRequested: false);
         _arrangedFor = (all.All, room, level);
         _shown = [.. agents];
         Opened = level.Opened is { } group ? group with { Agents = agents } : null;
-        Layout = ChartRoom.Arrange(agents, level.Request ?? usual, room);
+        Layout = ChartRoom.Arrange(agents, level.Request ?? FindUsualGrouping(agents), room);
         return Layout;
     }
+
+    public Grouping FindUsualGrouping(BoardAgent[] agents) =>
+        new(BoardGroups.FindUsualKey(agents), IsRequested: KeepsUsualGroups);
 
     /// <summary>Notes a new snapshot, in which agents may be in other states.</summary>
     public void OnNewStates()

@@ -1,0 +1,108 @@
+using System.Drawing;
+
+namespace MesosMock.Console.Panes;
+
+/// <summary>Chooses the rows that the board needs on a screen that it shares. Like the places of
+/// the agents, they depend on no task and no failure.</summary>
+internal sealed class BoardHeight(BoardHead head)
+{
+    private const int FrameSize = 2;
+
+    private const int RowsMin = 10;
+
+    // One line of cards with four tasks each, below the line of one framework and its jobs.
+    private const int RowsOfStart = 12;
+
+    // From these sizes on, more rows for the board would tell little more about an agent.
+    private const int GoodRowWidth = 42;
+    private const int GoodCardWidth = 19;
+    private const int GoodCardHeight = 8;
+
+    // Few agents share the tasks, so their cards together have rows for at least this many.
+    private const int TaskRowsMin = 12;
+    private const int CardRowsBesideTasks = 4;
+
+    private (int Agents, Grouping? Request, BoardRoom Room)? _chosenFor;
+    private int _headRows;
+    private int _rows;
+
+    /// <summary>The rows stay until the terminal, the number of agents or the user's groups
+    /// change. A further framework's line gets a row only if the agents would lose a size.
+    /// </summary>
+    public int Choose(BoardRoom room, BoardScope scope, ClusterView? view)
+    {
+        if (view is null || scope.AllAgents is [])
+        {
+            return RowsOfStart;
+        }
+
+        var input = (scope.AllAgents.Count, scope.RequestForAll, room);
+        var headRows = head.CountRows(InsideOf(room.RowsAlone), view);
+        if (_chosenFor == input && _headRows == headRows)
+        {
+            return _rows;
+        }
+
+        BoardAgent[] agents = [.. scope.AllAgents];
+        var grouping = scope.RequestForAll ?? scope.FindUsualGrouping(agents);
+        var rows = FindRows(room, Arrange);
+        if (_chosenFor != input || Arrange(rows).Size < Arrange(_rows).Size)
+        {
+            _rows = rows;
+        }
+
+        _chosenFor = input;
+        _headRows = headRows;
+        return _rows;
+
+        Size InsideOf(int height) => new(room.Width - FrameSize, height - FrameSize);
+
+        BoardLayout Arrange(int height)
+        {
+            var inside = InsideOf(height);
+            var top = head.CountRows(inside, view);
+            return BoardLayout.Of(agents, grouping, new(0, top, inside.Width, inside.Height - top));
+        }
+    }
+
+    private static int FindRows(BoardRoom room, Func<int, BoardLayout> arrange)
+    {
+        var shared = arrange(room.RowsShared);
+        if (!NamesTasks(shared) && NamesTasks(arrange(room.RowsAlone)))
+        {
+            return room.RowsAlone;
+        }
+
+        if (shared.Size == AgentSize.Cell)
+        {
+            return room.RowsShared;
+        }
+
+        for (var rows = RowsMin; rows < room.RowsShared; rows++)
+        {
+            var layout = arrange(rows);
+            if (layout.Size == shared.Size && layout.GroupKey == shared.GroupKey && IsRoomy(layout))
+            {
+                return rows;
+            }
+        }
+
+        return room.RowsShared;
+    }
+
+    private static bool NamesTasks(BoardLayout layout) =>
+        layout.Size is AgentSize.Card or AgentSize.Row;
+
+    private static bool IsRoomy(BoardLayout layout)
+    {
+        var slot = layout.Slots.First().Area;
+        var taskRows = layout.Slots.Count() * (slot.Height - CardRowsBesideTasks);
+        return layout.Size switch
+        {
+            AgentSize.Card => slot.Width >= GoodCardWidth && slot.Height >= GoodCardHeight
+                && taskRows >= TaskRowsMin,
+            AgentSize.Row => slot.Width >= GoodRowWidth,
+            _ => slot.Width - layout.NameWidth >= AgentLine.GapRoom,
+        };
+    }
+}
