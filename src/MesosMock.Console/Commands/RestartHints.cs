@@ -53,7 +53,7 @@ internal static class RestartHints
     public static ToneText? WarnOfEarlierId(ConsoleContext context)
     {
         if (context.IsReadOnly || context.View is not { Origin: { } origin } view
-            || view.Stories.Any(story => story.Source == StorySource.Action))
+            || view.HasActions)
         {
             return null;
         }

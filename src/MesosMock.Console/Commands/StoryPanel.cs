@@ -12,11 +12,18 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     // The newest story needs its head, a step, its verdict and a hint.
     private const int NewsRowsMin = 4;
+
+    // Calls and events need this many rows to be worth reading, and from the other number on they
+    // leave a blank one above them.
+    private const int MessageRowsMin = 2;
+    private const int SpacedMessageRows = 5;
     private const string Separator = " · ";
     private const string Earlier = "earlier:";
 
     // A passed story keeps its steps for this long after its verdict.
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(15);
+
+    private readonly MessageDigest _messages = new(app.Context.Sources);
 
     // Each frame replaces it, since the width and the names change.
     private PanelLines _fitter = new(Width: 0, wrap);
@@ -51,7 +58,44 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         _fitter = new PanelLines(size.Width, wrap).WithNamesOf(view);
         var failures = WriteFailures(Math.Clamp(size.Height - NewsRowsMin, 1, FailureRowsMax));
         var room = size with { Height = size.Height - failures.Count };
-        return room.Height > 0 ? [.. failures, .. WriteNews(view, room)] : failures;
+        List<ToneText> lines = room.Height > 0 ? [.. failures, .. WriteNews(view, room)] : failures;
+        if (HasRoomForMessages(view))
+        {
+            AddMessages(lines, view, size.Height - lines.Count);
+        }
+
+        return lines;
+    }
+
+    /// <summary>Calls and events would take the eye from a story, a check or an exit. They come
+    /// before the first action, and again once the newest story has folded.</summary>
+    private bool HasRoomForMessages(ClusterView view)
+    {
+        if (Context.Checks.Current is not null || Context.Checks.Test is not null
+            || view.Scheduler is { State: SchedulerState.Exited } or { LikelyCause: not null })
+        {
+            return false;
+        }
+
+        var isFolded = Context.Verdicts.Current is [.., var newest]
+            && IsFolded(newest, isNewest: true, view);
+        return isFolded || !view.HasActions;
+    }
+
+    private void AddMessages(List<ToneText> lines, ClusterView view, int rows)
+    {
+        if (rows < MessageRowsMin || _messages.Read(view) is not [_, ..] messages)
+        {
+            return;
+        }
+
+        if (rows >= SpacedMessageRows)
+        {
+            lines.Add(ToneText.Of(Tone.Text, ""));
+            rows--;
+        }
+
+        lines.AddRange(messages.TakeLast(rows));
     }
 
     /// <summary>The unopened failures, without one that the panel shows as its newest story.
@@ -167,7 +211,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         List<ToneText> lines =
             [.. StartPanel.Welcome(Context, view).SelectMany(line => line.Wrap(size.Width, wrap))];
         lines.AddRange(Warnings.Fit(view, size with { Height = size.Height - lines.Count }));
-        if (view.Stories.Any(story => story.Source == StorySource.Action))
+        if (view.HasActions)
         {
             AddStories(lines, view, size);
         }
@@ -184,9 +228,9 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         }
 
         // The ratios of a configuration have a story before the user has done anything.
-        var hasActed = view.Stories.Any(story => story.Source == StorySource.Action);
-        var mayStart = !hasActed && view.Frameworks.Count > 0 && !Context.IsReadOnly;
-        return Context.Checks.Suggest() ?? (mayStart ? SuggestStart() : null);
+        var mayStart = !view.HasActions && view.Frameworks.Count > 0 && !Context.IsReadOnly;
+        return Context.Checks.Suggest()
+            ?? (mayStart ? SuggestStart() : null);
     }
 
     private ToneText SuggestStart()

@@ -114,6 +114,9 @@ public sealed partial class ClusterView
     /// </summary>
     internal bool HasFramework => Frameworks.Any(framework => !framework.IsPhantom);
 
+    /// <summary>Whether a story is about an action, and not about the configuration.</summary>
+    internal bool HasActions => Stories.Any(story => story.Source == StorySource.Action);
+
     /// <summary>The framework's process; null unless the mock runs it.</summary>
     internal SchedulerView? Scheduler { get; }
 
