@@ -12,6 +12,7 @@ internal sealed class ScenarioSteps(
     private const string RelaunchWithin = "2m";
     private const string Optional = "optional";
     private const int SeenMax = 8;
+    private const int StartingJobsMax = 2;
     private const string Connected = "count(framework(state=connected)) > 0";
     private const string Running = "count(task(state=RUNNING)) > 0";
     private const string Steady = "steady";
@@ -176,6 +177,16 @@ internal sealed class ScenarioSteps(
         if (WasSteady && (hasOnlyServices || step.Targets is not []))
         {
             return [];
+        }
+
+        if (WasSteady && start.Expectation.Services > 0)
+        {
+            // The jobs of a queue drift apart, so as many may never start together again.
+            had = had with
+            {
+                Staging = Math.Min(had.Staging, StartingJobsMax),
+                Starting = Math.Min(had.Starting, StartingJobsMax),
+            };
         }
 
         (string State, int Count)[] counts =

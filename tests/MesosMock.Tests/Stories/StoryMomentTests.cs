@@ -76,6 +76,18 @@ public sealed class StoryMomentTests
     }
 
     [Fact]
+    public void An_export_waits_for_at_most_two_jobs_that_start_beside_steady_services()
+    {
+        var design = new PlacingDesign(Placing.AllAtOnce, Services: 3, Stages: [Endless]);
+        var run = Start(design, SlowStart, stated: "", seconds: 33);
+
+        var story = run.Act("master failover", 5);
+
+        Assert.Equal(new StoryMoment(3, 0, 3, IsAcknowledged: true), story.Moment);
+        Assert.Contains("count(task(state=STAGING)) >= 2 ", run.Export(story.Sequence));
+    }
+
+    [Fact]
     public async Task An_export_cannot_pass_if_its_moment_never_comes()
     {
         var run = Start(DesignOf(services: 3), SlowStart, stated: "", seconds: 4);
