@@ -26,7 +26,7 @@ TOUR = [
     ("P", "Press P to plant a bug", DIALOG),
     ("1", DIALOG, NO_DIALOG),
     ("f", "Press f d to trigger the bug", DIALOG),
-    ("d", DIALOG, f"{NO_DIALOG}.*force"),
+    ("d", DIALOG, f"{NO_DIALOG}.*(force|dropped|drop task)"),
     ("o", "o for its output", "0 Output ─"),
     ("P", "P 0 to remove the bug", DIALOG),
     ("0", DIALOG, NO_DIALOG),
