@@ -35,6 +35,9 @@ internal sealed record Settings
     /// <summary>Whether to run the demo framework as well. Command <c>demo</c>.</summary>
     public bool IsDemo { get; init; }
 
+    /// <summary>Whether the demo has racks and many services. Flag <c>--large</c>.</summary>
+    public bool IsLargeDemo { get; init; }
+
     /// <summary>The name of the demo framework's bug; null for none. Flag <c>--bug</c>.</summary>
     public string? DemoBug { get; init; }
 

@@ -230,14 +230,14 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         // The ratios of a configuration have a story before the user has done anything.
         var mayStart = !view.HasActions && view.Frameworks.Count > 0 && !Context.IsReadOnly;
         return Context.Checks.Suggest()
-            ?? (mayStart ? SuggestStart() : null);
+            ?? (mayStart ? SuggestStart() : DemoKeys.SuggestBug(Context));
     }
 
     private ToneText SuggestStart()
     {
         if (Context.Sources.Demo is { IsFramework: true })
         {
-            return DemoKeys.Welcome(Context);
+            return DemoKeys.Welcome(app);
         }
 
         var moves = Context.Hints.Moves;

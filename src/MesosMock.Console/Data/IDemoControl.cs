@@ -15,6 +15,9 @@ internal interface IDemoControl
     /// <summary>Whether the demo is the framework whose process the mock runs.</summary>
     bool IsFramework { get; }
 
+    /// <summary>Whether the demo has racks and many services: <c>demo --large</c>.</summary>
+    bool IsLarge { get; }
+
     /// <summary>The planted bug; null for none.</summary>
     BugChoice? Bug { get; }
 

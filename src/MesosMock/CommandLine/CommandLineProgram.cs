@@ -132,11 +132,15 @@ internal static class CommandLineProgram
         {
             Description = "With three masters, TLS, credentials and ACLs, as in production.",
         };
+        var large = new Option<bool>(DemoControl.LargeFlag)
+        {
+            Description = "With 50 agents in five racks, 100 services and jobs, for an audience.",
+        };
         var bugFlag = DemoFrameworkCommand.CreateBugOption();
         var demo = new Command(
             "demo", "Run the mock master with a demo framework, to try out faults.")
         {
-            bugFlag, production,
+            bugFlag, large, production,
         };
         options.AddTo(demo);
         demo.SetAction((result, token) =>
@@ -152,8 +156,11 @@ internal static class CommandLineProgram
             var runner = result.GetValue(production) ? ProductionDemo.RunAsync : context.Run;
             return RunAsync(options, result, Prepare, context with { Run = runner }, token);
 
-            Settings Prepare(Settings settings) =>
-                DemoCluster.Prepare(settings) with { DemoBug = DemoBugs.NameOf(bug) };
+            Settings Prepare(Settings settings) => DemoCluster.Prepare(settings with
+            {
+                IsLargeDemo = result.GetValue(large),
+                DemoBug = DemoBugs.NameOf(bug),
+            });
         });
         return demo;
     }

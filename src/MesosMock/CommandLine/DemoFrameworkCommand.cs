@@ -14,6 +14,11 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
 
     private readonly Option<string?> _bug = CreateBugOption();
 
+    private readonly Option<bool> _large = new(DemoControl.LargeFlag)
+    {
+        Description = "Run the 100 services and the jobs of demo --large.",
+    };
+
     public static Option<string?> CreateBugOption() => TextOptions.Create(
         DemoControl.BugFlag,
         "NAME",
@@ -26,7 +31,7 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
         var command = new Command(
             DemoControl.Command, "Run only the demo framework, to try out grade and scenarios.")
         {
-            handler._url, handler._bug,
+            handler._url, handler._bug, handler._large,
         };
         command.AddOptions(AccessFlags.CreateOptions());
         command.SetAction(handler.RunAsync);
@@ -61,6 +66,11 @@ internal sealed class DemoFrameworkCommand(CommandContext context)
             StateDirectory = folder is "" ? null : folder,
             Bug = bug,
         };
+        if (line.GetValue(_large))
+        {
+            options = LargeDemo.Enlarge(options);
+        }
+
         try
         {
             await new DemoFramework(options, Log).RunAsync(cancellationToken);

@@ -45,6 +45,7 @@ internal static class PrintedOptions
         (OptionUse.InFile, ["--config", "--scenario", "--set", "--from-state", "--flags-from"]),
         (OptionUse.InFile, ["--like-mesos", "--realistic", "--keep-tasks-running", "--run-for"]),
         (OptionUse.InFile, ["--agents", "--seed", "--speed", "--production", "--bug"]),
+        (OptionUse.InFile, ["--large"]),
         (OptionUse.InFile, ["--kind", "--replicas", "--timeout", "--profile", "--only", "--skip"]),
         (OptionUse.Address, ["--ip", "--hostname", "--port"]),
         (OptionUse.Unsupported, ["--with-tasks", "--agent-port", "--framework"]),

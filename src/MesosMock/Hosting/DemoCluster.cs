@@ -12,13 +12,13 @@ internal static class DemoCluster
     /// <summary>
     /// Adapts settings to the demo: tasks start quickly, services run forever, and jobs take
     /// some seconds. Rules from the file come first. There are five small agents with finite
-    /// resources, as far as no key says otherwise.
+    /// resources, or those of <see cref="LargeDemo"/>, as far as no key says otherwise.
     /// </summary>
     public static Settings Prepare(Settings settings)
     {
         var cluster = settings.Cluster with
         {
-            TaskRules = [.. settings.Cluster.TaskRules, .. Rules()],
+            TaskRules = [.. settings.Cluster.TaskRules, .. Rules(settings.IsLargeDemo)],
         };
         cluster = StartTasksQuickly(cluster, settings);
         if (!settings.IsGiven("mesos.capacity"))
@@ -29,7 +29,11 @@ internal static class DemoCluster
         var hasGroups = settings.Rows.Any(row => row.Path == "agents[0].count");
         if (!hasGroups && !settings.IsCopy)
         {
-            cluster = cluster with { Agents = [Shrink(cluster.Agents[0], settings)] };
+            var agents = Shrink(cluster.Agents[0], settings);
+            cluster = cluster with
+            {
+                Agents = settings.IsLargeDemo ? LargeDemo.PutIntoRacks(agents) : [agents],
+            };
         }
 
         return settings with { IsDemo = true, Cluster = cluster };
@@ -44,7 +48,8 @@ internal static class DemoCluster
         var quick = cluster.StartingTasksQuickly().TaskState;
         if (!settings.IsGiven($"{Table}.delay_task_starting"))
         {
-            tasks = tasks with { DelayTaskStarting = quick.DelayTaskStarting };
+            var delay = settings.IsLargeDemo ? LargeDemo.StartDelay : quick.DelayTaskStarting;
+            tasks = tasks with { DelayTaskStarting = delay };
         }
 
         var runTime = tasks.DelayTaskNextState;
@@ -65,11 +70,12 @@ internal static class DemoCluster
 
     private static AgentGroupOptions Shrink(AgentGroupOptions agents, Settings settings)
     {
+        var count = settings.IsLargeDemo ? LargeDemo.AgentCount : AgentCount;
         var cpus = ValueOf("mesos.resources_cpu_offered") ?? "4";
         var mem = ValueOf("mesos.resources_mem_offered") ?? "8192";
         return agents with
         {
-            Count = settings.IsGiven(SettingsReader.AgentCountKey) ? agents.Count : AgentCount,
+            Count = settings.IsGiven(SettingsReader.AgentCountKey) ? agents.Count : count,
             Resources = $"cpus:{cpus};mem:{mem};disk:100000;ports:[31000-32000]",
         };
 
@@ -78,9 +84,9 @@ internal static class DemoCluster
     }
 
     /// <summary>The task rules that set how long the demo framework's tasks run.</summary>
-    public static IEnumerable<TaskRuleOptions> Rules()
+    public static IEnumerable<TaskRuleOptions> Rules(bool isLarge)
     {
-        var services = string.Join(",", DemoOptions.ServicesDefault);
+        var services = string.Join(",", isLarge ? LargeDemo.Patterns : DemoOptions.ServicesDefault);
         yield return new()
         {
             Match = $"task({services},framework={DemoOptions.NameDefault})",

@@ -9,6 +9,7 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
 {
     public const string Command = "demo-framework";
     public const string BugFlag = "--bug";
+    public const string LargeFlag = "--large";
     public const string StateVariable = "MESOSMOCK_STATE_DIR";
 
     // With the calm time, a lasting problem fails its story after 12 s. Only the bugs that need
@@ -20,6 +21,8 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
     public IReadOnlyList<BugChoice> Bugs => DemoBugs.All;
 
     public bool IsFramework { get; private set; } = settings.IsDemo;
+
+    public bool IsLarge => settings.IsLargeDemo;
 
     public BugChoice? Bug { get; private set; } = FindBugOfStart(settings);
 
@@ -100,14 +103,16 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
             };
         }
 
-        return clusters.Configuration.AddAsync(settings.IsDemo ? [] : DemoCluster.Rules(), design);
+        var rules = settings.IsDemo ? [] : DemoCluster.Rules(isLarge: false);
+        return clusters.Configuration.AddAsync(rules, design);
     }
 
     private FrameworkPlan CreatePlan(params KeyValuePair<string, string>[] variables)
     {
         const string Principal = DemoOptions.NameDefault;
-        string[] flags = Bug is null ? [] : [BugFlag, Bug.Name];
-        string[] command = [OwnProgram.Name, Command, "{url}", .. flags];
+        string[] size = IsLarge ? [LargeFlag] : [];
+        string[] bug = Bug is null ? [] : [BugFlag, Bug.Name];
+        string[] command = [OwnProgram.Name, Command, "{url}", .. size, .. bug];
 
         // With both, the framework would name the credential's principal, and not the token's.
         var token = Cluster.Setup.SchedulerTokenOf(Principal);

@@ -1,10 +1,11 @@
 using MesosMock.SystemTests.Page;
 using MesosMock.SystemTests.Terminal;
+using MesosMock.Tour;
 
 namespace MesosMock.SystemTests.Pictures;
 
-/// <summary>Plays the scenes of the manual's screenshots, with copies of the Python sample.
-/// FirstCommandTests plays the tour.</summary>
+/// <summary>Plays the scenes of the manual's screenshots, with the large demo and with copies of
+/// the Python sample. FirstCommandTests plays the tour.</summary>
 [Trait(Tier.Name, Tier.System)]
 [Trait(ManualPictures.TraitName, ManualPictures.TraitValue)]
 [LongTests]
@@ -13,34 +14,32 @@ public sealed class PictureTests
     private const string Sample = "samples/python/framework.py";
     private const string Options = "--like-mesos --seed 7 --color true";
 
-    // A recovery of a few seconds shows better in the chart.
-    private const string SlowStart = "emulation.task_state.delay_task_starting = 4.0";
-
-    [FactWith("tmux", "python3")]
-    public async Task The_board_shows_a_large_cluster_and_its_chart()
+    [FactWith("tmux")]
+    public async Task The_large_demo_partitions_a_rack_and_then_leads_through_the_tour()
     {
-        var framework = Recipe.TextOf(Sample)
-            .ReplaceOnce("range(3)]", "range(300)]")
-            .ReplaceOnce("\"cpus\": 0.1", "\"cpus\": 1");
-        var racks = Enumerable.Range(1, 5).Select(rack => $"""
-            [[agents]]
-            count = 40
-            attributes = "rack:r{rack}"
-            resources = "cpus:3;mem:8192"
-            """);
-        await using var screen = await TmuxScreen.OpenAsync(width: 100, height: 32);
-        await StartAsync(screen, framework, string.Join('\n', racks.Prepend(SlowStart)));
-        await screen.WaitForAsync("300/300 services");
+        await using var screen = await TmuxScreen.OpenAsync(width: 120, height: 35);
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync("demo --large --seed 7 --color true");
+        await screen.WaitForMatchAsync("(?s)100/100 services.*c Enter to partition rack r2.*→ m");
 
-        await LetChartGrowAsync(screen, uptimeSeconds: 20);
-        await screen.EnterAsync(":agents partition agent(rack=r2) --return-after 20s");
-        await screen.WaitForAsync("partition rack r2");
         await LetChartGrowAsync(screen, uptimeSeconds: 60);
-        await screen.EnterAsync(":agents partition agent(rack=r4) --return-after 1h");
+        await screen.PressAsync("c", "Enter");
+        await screen.WaitForAsync("recovered so far");
         await LetChartGrowAsync(screen, uptimeSeconds: 80);
-
         await ManualPictures.TakeAsync(
-            screen, "board.svg", "200 agents", @"r4 .*\? \? \?", "300/300 services", "running ╌");
+            screen, "board.svg", "50 agents", @"r2 +S10\?", "running ╌", "5 Offers", "6 Ratios");
+
+        await screen.PressAsync("u");
+        foreach (var step in TourStep.All)
+        {
+            await screen.WaitForAsync(step.Offer);
+            await screen.PressAsync(step.Keys);
+            await screen.WaitForMatchAsync(step.Result);
+        }
+
+        await screen.PressAsync("Enter");
+        await screen.WaitForAsync("Exported from the console");
+        Assert.Equal([0, 1], await FirstCommandTests.RunExportAsync(screen.Folder));
     }
 
     [FactWith("tmux", "python3")]

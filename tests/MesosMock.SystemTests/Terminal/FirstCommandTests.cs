@@ -27,11 +27,7 @@ public sealed class FirstCommandTests
 
         var scenes = await PlayTourAsync(screen, here);
 
-        var file = Path.Combine(screen.Folder, "scenario.toml");
-        var printed = File.ReadLines(file).ElementAt(1).TrimStart('#');
-        var runs = await Task.WhenAll(new[] { printed, $"{printed} --bug crashes" }.Select(line =>
-            Programs.RunAsync(new("sh", ["-c", line]) { WorkingDirectory = screen.Folder })));
-        Assert.Equal([0, 1], runs.Select(run => run.ExitCode));
+        Assert.Equal([0, 1], await RunExportAsync(screen.Folder));
         var captions = scenes.Select(scene => Regex.Escape(scene.Caption));
         ManualPictures.Verify("tour.svg", ScreenPicture.Draw(scenes), captions);
     }
@@ -77,6 +73,21 @@ public sealed class FirstCommandTests
         await screen.PressAsync("q", "Enter");
         await screen.WaitForMatchAsync("(?s)2 verdicts: 1 pass, 1 fail.*pass replay of");
         return scenes;
+    }
+
+    /// <summary>Runs the command that the tour's export names, without and with the bug.</summary>
+    /// <returns>The two exit codes.</returns>
+    internal static async Task<IEnumerable<int>> RunExportAsync(string folder)
+    {
+        var file = Path.Combine(folder, "scenario.toml");
+        var printed = File.ReadLines(file).ElementAt(1).TrimStart('#');
+        var runs = await Task.WhenAll(new[] { printed, $"{printed} --bug crashes" }.Select(line =>
+            Programs.RunAsync(new("sh", ["-c", line])
+            {
+                WorkingDirectory = folder,
+                Environment = { ["PATH"] = MockProgram.SearchPath },
+            })));
+        return runs.Select(run => run.ExitCode);
     }
 
     private static async Task<string> RunPytestAsync(string framework)

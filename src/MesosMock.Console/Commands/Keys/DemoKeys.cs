@@ -8,6 +8,9 @@ internal static class DemoKeys
 {
     private const char Remove = '0';
 
+    private static readonly (string Name, string Text) PlantHint =
+        (SchedulerKeys.Process, "to plant a bug in the demo framework, and then trigger it");
+
     public static MenuEntry[] EntriesOf(ConsoleContext context)
     {
         if (context.Sources.Demo is not { IsFramework: true } demo)
@@ -97,8 +100,28 @@ internal static class DemoKeys
         return KeyHints.Instruct([.. output, (remove, "to remove the bug")]);
     }
 
-    public static ToneText Welcome(ConsoleContext context) => context.Hints.Offer(
-        (SchedulerKeys.Process, "to plant a bug in the demo framework, and then trigger it"));
+    /// <summary>The first step. In the large demo, that is the partition of a rack.</summary>
+    public static ToneText Welcome(ConsoleApp app)
+    {
+        var context = app.Context;
+        if (context.Sources.Demo is not { IsLarge: true }
+            || app.Pane.FindSelection()?.Group is not { } group)
+        {
+            return context.Hints.Offer(PlantHint);
+        }
+
+        var keys = $"{app.KeyOf(RowKeys.PartitionName)} Enter";
+        return KeyHints.Instruct((keys, $"to partition {group.Name}, and watch its tasks move"));
+    }
+
+    /// <summary>The tour goes on after the first step of the large demo; null otherwise.</summary>
+    public static ToneText? SuggestBug(ConsoleContext context) =>
+        context.Sources.Demo is { IsLarge: true, IsFramework: true } demo
+        && demo.PlantedAt == default
+        && context.View?.Stories is [{ Verdict: Verdict.Pass }]
+        && !context.IsReadOnly
+            ? context.Hints.Offer(PlantHint)
+            : null;
 
     /// <summary>The user's keys for a bug's default ones: a menu's key, and a letter.</summary>
     private static string KeysOf(BugChoice bug, ConsoleContext context)

@@ -9,6 +9,7 @@ namespace MesosMock.Console.Commands;
 internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, Selection?> select)
 {
     public const string Describe = "describe";
+    public const string PartitionName = "cut-off";
     public const string ForceHelp = "fails or drops the task, or gives it another state";
     public const string UnknownTask =
         "nothing was done: the master does not know this task until its agent reregisters";
@@ -30,7 +31,7 @@ internal sealed class RowKeys(Func<TargetKind?> findKind, Func<ConsoleContext, S
             TakesOnlyFreeKeys = true,
             Applies = () => HasAgents && !IsInOffers,
         },
-        OnRows("cut-off", "c",
+        OnRows(PartitionName, "c",
             "partitions the agent for a minute, or disconnects the framework", Partition) with
         {
             // The label would not be true of a framework.

@@ -20,6 +20,9 @@ internal sealed class BoardCursor(BoardAgents agents)
 
     public BoardTarget Target { get; private set; }
 
+    /// <summary>Whether the cursor waits on a group for the user, in place of a task.</summary>
+    public bool StartsOnGroup { get; set; }
+
     /// <summary>The task under the cursor, which stays although it may have ended; null for
     /// none.</summary>
     public TaskView? Task { get; private set; }
@@ -33,7 +36,12 @@ internal sealed class BoardCursor(BoardAgents agents)
         if (!_hasUserChosen && !isAmidFailover)
         {
             Set(default);
-            if (FindFirstTask(view) is { } oldest && agents.Find(oldest.AgentId) is { } place)
+            if (StartsOnGroup && scope.Layout.Groups.ElementAtOrDefault(1) is { } group)
+            {
+                // Between two others, the group's failure is easier to see.
+                Set(BoardTarget.Of(group));
+            }
+            else if (FindFirstTask(view) is { } oldest && agents.Find(oldest.AgentId) is { } place)
             {
                 Follow(place, oldest);
             }
@@ -68,13 +76,14 @@ internal sealed class BoardCursor(BoardAgents agents)
             && agent.View.Condition == Target.Agent?.View.Condition;
     }
 
-    /// <summary>Takes the present subject for the user's choice.</summary>
-    public void Hold() => _hasUserChosen = true;
+    /// <summary>Takes the present subject for the user's choice. The group of the start loses its
+    /// tasks by the first action, so the cursor then goes to a task.</summary>
+    public void Hold() => _hasUserChosen |= !StartsOnGroup || Target.Kind != BoardKind.Group;
 
     /// <summary>Moves the cursor at the user's wish.</summary>
     public void MoveTo(BoardTarget target)
     {
-        Hold();
+        _hasUserChosen = true;
         Set(target);
     }
 

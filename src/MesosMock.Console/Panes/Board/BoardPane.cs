@@ -123,6 +123,9 @@ internal sealed class BoardPane : Pane
         _agents.Update(view);
         _scope.OnNewStates();
 
+        // The first hint of the large demo is about a rack, so it needs the groups at any size.
+        _scope.KeepsUsualGroups = _sources.Demo is { IsLarge: true };
+        _cursor.StartsOnGroup = _scope.KeepsUsualGroups && !view.HasActions;
         _cursor.Update(view, _scope);
     }
 
