@@ -30,45 +30,12 @@ internal abstract partial class Shell
     /// <summary>Arguments for the middle or the end of a command.</summary>
     public string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));
 
-    // SafeText keeps the line and paragraph separators, and two characters that XML refuses.
-    private static bool IsVisible(string word) =>
-        SafeText.Of(word) == word && !word.AsSpan().ContainsAny("\u2028\u2029\uFFFE\uFFFF");
-
-    private sealed partial class PosixSyntax : Shell
+    private sealed class PosixSyntax : Shell
     {
-        public override string Quote(string word)
-        {
-            if (PlainWord().IsMatch(word))
-            {
-                return word;
-            }
-
-            if (IsVisible(word))
-            {
-                var escaped = word.Replace("'", @"'\''", StringComparison.Ordinal);
-                return $"'{escaped}'";
-            }
-
-            // dash has no $'…'. The shell drops line breaks at the very end of this word.
-            var bytes = string.Concat(Encoding.UTF8.GetBytes(word).Select(Escape));
-            return $"\"$(printf %b '{bytes}')\"";
-        }
+        public override string Quote(string word) => PosixShell.Quote(word);
 
         public override string Export(IEnumerable<(string Name, string Value)> variables) =>
             "export " + string.Join(' ', variables.Select(one => $"{one.Name}={Quote(one.Value)}"));
-
-        // The history expansion of bash does not follow nested quotes, so it must see none.
-        private static string Escape(byte code) => (char)code switch
-        {
-            '\n' => @"\n",
-            '\\' or '\'' or '"' or '!' or < ' ' or > '~' =>
-                @"\0" + Convert.ToString(code, toBase: 8).PadLeft(3, '0'),
-            var character => $"{character}",
-        };
-
-        // zsh replaces =name by the path of that program.
-        [GeneratedRegex(@"^(?!=)[A-Za-z0-9_./:=@%+-]+\z")]
-        private static partial Regex PlainWord();
     }
 
     private sealed partial class PowerShellSyntax : Shell
@@ -95,7 +62,7 @@ internal abstract partial class Shell
         {
             '\n' => "`n",
             '$' or '`' or '"' or '\u201C' or '\u201D' or '\u201E' => $"`{rune}",
-            _ when IsVisible($"{rune}") => $"{rune}",
+            _ when PosixShell.IsVisible($"{rune}") => $"{rune}",
             _ => $"`u{{{rune.Value:x}}}",
         };
 
