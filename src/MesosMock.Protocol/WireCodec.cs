@@ -170,6 +170,12 @@ public readonly record struct WireError(WireErrorKind Kind, string Detail)
     /// <summary>Whether a field named <c>uuid</c> is missing or cannot be converted.</summary>
     internal bool IsAboutUuid { get; init; }
 
+    /// <summary>The field whose value cannot be converted; null for other errors.</summary>
+    internal FieldDescriptor? InvalidField { get; init; }
+
+    /// <summary>The paths of the required fields that JSON lacks; null for other errors.</summary>
+    internal IReadOnlyList<string>? Missing { get; init; }
+
     /// <summary>Compares the kind and the detail, which are all that a caller can set.</summary>
     public bool Equals(WireError other) => Kind == other.Kind && Detail == other.Detail;
 

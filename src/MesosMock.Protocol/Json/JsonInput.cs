@@ -158,6 +158,7 @@ internal static class JsonInput
             return false;
         }
 
+        IgnoredNames.PassOver();
         var depth = reader.CurrentDepth;
         while (IsSkippable(in reader))
         {

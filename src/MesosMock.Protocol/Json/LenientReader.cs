@@ -61,6 +61,7 @@ internal static class LenientReader
             return new WireError(WireErrorKind.Conversion, error)
             {
                 IsAboutUuid = converter.InvalidField?.Name == UuidField,
+                InvalidField = converter.InvalidField,
             };
         }
 
@@ -75,6 +76,7 @@ internal static class LenientReader
         return new WireError(WireErrorKind.Conversion, detail)
         {
             IsAboutUuid = missing.Any(IsPathOfUuid),
+            Missing = missing,
         };
     }
 
@@ -99,6 +101,7 @@ internal sealed class LenientConverter
         {
             if (descriptor.Find(name) is not { } field)
             {
+                IgnoredNames.PassOver();
                 continue;
             }
 
@@ -267,6 +270,7 @@ internal sealed class LenientConverter
             return null;
         }
 
+        IgnoredNames.PassOver();
         return field.Label == FieldLabel.Required ? $"Failed to find enum for '{name}'" : null;
     }
 
