@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
 using Microsoft.Extensions.Logging;
@@ -34,14 +35,18 @@ internal static class KestrelFactory
     }
 
     public static KestrelServer Create<TListener>(
-        MasterServerOptions options, TListener listener, TlsServer? tls, ILoggerFactory loggers)
+        MasterServerOptions options,
+        TListener listener,
+        TlsServer? tls,
+        ILoggerFactory loggers,
+        RequestNotes? notes = null)
         where TListener : IConnectionListenerFactory, IConnectionListener => new(
-            Options.Create(CreateOptions(options, (IPEndPoint)listener.EndPoint, tls)),
+            Options.Create(CreateOptions(options, (IPEndPoint)listener.EndPoint, tls, notes)),
             listener,
             loggers);
 
     private static KestrelServerOptions CreateOptions(
-        MasterServerOptions options, IPEndPoint endPoint, TlsServer? tls)
+        MasterServerOptions options, IPEndPoint endPoint, TlsServer? tls, RequestNotes? notes)
     {
         var kestrel = new KestrelServerOptions
         {
@@ -73,12 +78,37 @@ internal static class KestrelFactory
             listener.Protocols = HttpProtocols.Http1;
             if (tls is not null)
             {
-                listener.Use(http => connection => tls.ServeAsync(connection, http));
+                listener.Use(http => connection => tls.ServeAsync(connection, http, notes));
+            }
+
+            if (notes is not null)
+            {
+                listener.Use(http => connection => NoteProtocolAsync(connection, http, notes));
             }
 
             listener.Use(http => connection => MissingHost.ServeAsync(connection, http));
         });
         return kestrel;
+    }
+
+    /// <summary>Notes a client that does not speak HTTP/1. Kestrel still answers it.</summary>
+    private static async Task NoteProtocolAsync(
+        ConnectionContext connection, ConnectionDelegate next, RequestNotes notes)
+    {
+        var lifetime = connection.Features.Get<IConnectionLifetimeNotificationFeature>();
+        var stopping = lifetime?.ConnectionClosedRequested ?? CancellationToken.None;
+        var mistake = await FirstBytes.PeekAsync(connection, stopping) switch
+        {
+            ClientProtocol.Tls => RequestMistake.TlsAtPlainPort,
+            ClientProtocol.Http2 => RequestMistake.Http2,
+            _ => null,
+        };
+        if (mistake is not null)
+        {
+            notes.AddRefusal(mistake, Sender.Of(connection));
+        }
+
+        await next(connection);
     }
 
     /// <summary>An empty service provider, since Kestrel needs one and runs without an ASP.NET Core

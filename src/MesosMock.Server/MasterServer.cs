@@ -105,6 +105,8 @@ public sealed class MasterServer : IAsyncDisposable
     /// </summary>
     internal string? WorkDirectory => _services.Options.Cluster.WorkDirectory;
 
+    internal RequestNotes Notes => _services.Notes;
+
     /// <inheritdoc cref="EndpointServices.ClusterId"/>
     internal string ClusterId => _services.ClusterId;
 
@@ -422,6 +424,7 @@ public sealed class MasterServer : IAsyncDisposable
         var processes = options.Cluster.RunsTasks ? new ProcessHost(options, fault, logger) : null;
         opened.Add(processes);
         var hub = new StreamHub(logger);
+        var notes = new RequestNotes(hub, logger, time);
         var clock = new SimulationClock(time, start, options.Speed);
         var log = opened.Add(CommandLog.Create(options, start, logger));
         var journal = opened.Add(new JournalStore(
@@ -440,6 +443,7 @@ public sealed class MasterServer : IAsyncDisposable
             : null;
         var loop = new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
+            Notes = notes,
             Agents = agents,
             Processes = processes,
             RealTime = new RealTimeDriver(realTime, time, detectsStalls: isSystemClock),
@@ -463,6 +467,7 @@ public sealed class MasterServer : IAsyncDisposable
             Hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]),
             Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
             Journal = journal,
+            Notes = notes,
             Waits = waits,
             Stopping = stopping,
             Options = options,
@@ -496,6 +501,7 @@ public sealed class MasterServer : IAsyncDisposable
     private void OnMastersChanged(IReadOnlyList<MasterStatus> masters, HttpFaults faults)
     {
         _web.Tls?.Certificates.Flaw = faults.Certificates.LastOrDefault();
+        Notes.OnFaultsChanged(faults);
         _web.SetMastersRefusing(faults.PortOutages > 0);
         _relay?.SetAway(faults.ZooKeeperOutages > 0);
         if (_zooKeeper is not null)

@@ -39,7 +39,7 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     {
         var listener = KestrelFactory.CreateListener(services.Options, socket, loggers);
         _masters.Add(listener);
-        return ServeAsync(listener, application, Tls);
+        return ServeAsync(listener, application, Tls, services.Notes);
     }
 
     /// <summary>Starts the web server that all agents share.</summary>
@@ -101,10 +101,13 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
         Task.WhenAll(_servers.Select(server => server.StopAsync(_abort.Token)));
 
     private Task ServeAsync<TListener>(
-        TListener listener, MasterApplication application, TlsServer? tls)
+        TListener listener,
+        MasterApplication application,
+        TlsServer? tls,
+        RequestNotes? notes = null)
         where TListener : IConnectionListenerFactory, IConnectionListener
     {
-        var server = KestrelFactory.Create(services.Options, listener, tls, loggers);
+        var server = KestrelFactory.Create(services.Options, listener, tls, loggers, notes);
         _servers.Add(server);
         _listeners.Add(listener);
         return server.StartAsync(application, CancellationToken.None);

@@ -16,6 +16,9 @@ internal static class WireNames
     /// <summary>The word for an agent in the metric names of sources and reasons.</summary>
     public const string AgentInMetrics = "slave";
 
+    /// <summary>The word for an agent in the field names of the v0 API.</summary>
+    public const string OldAgentWord = "slave";
+
     public const string AgentsPath = "/master/" + Agents;
 
     /// <summary>The query parameter that selects one agent.</summary>

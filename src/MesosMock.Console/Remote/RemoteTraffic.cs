@@ -60,7 +60,7 @@ internal sealed class RemoteTraffic : IClusterTraffic
                 if (sequence > _lastSequence)
                 {
                     _lastSequence = sequence;
-                    _bytes += CostOf(record);
+                    _bytes += record.CountBytes();
                     _records.Add(record with
                     {
                         Sequence = sequence,
@@ -87,14 +87,12 @@ internal sealed class RemoteTraffic : IClusterTraffic
         }
     }
 
-    private static long CostOf(TrafficRecord record) => record.Size + record.Body.Length;
-
     private void DropOldest()
     {
         var dropped = 0;
         while (IsOverLimit(records: _records.Count - dropped, _bytes))
         {
-            _bytes -= CostOf(_records[dropped]);
+            _bytes -= _records[dropped].CountBytes();
             dropped++;
         }
 

@@ -45,12 +45,9 @@ internal static partial class ServerLog
     public static partial void RequestRefused(
         this ILogger logger, string method, string path, int status, string text);
 
-    [LoggerMessage(
-        10,
-        LogLevel.Warning,
-        "{Message} from {Peer}: this framework speaks v0 (the old driver); "
-            + "use the v1 HTTP API at /api/v1/scheduler")]
-    public static partial void OldDriverCalled(this ILogger logger, string message, string peer);
+    [LoggerMessage(EventId = 10, Message = "{Cause:l}; {Remedy:l}")]
+    public static partial void RequestIsWrong(
+        this ILogger logger, LogLevel level, string cause, string remedy);
 
     [LoggerMessage(11, LogLevel.Debug, "{Type} of an operator: {Status} {Text}")]
     public static partial void OperatorAnswered(

@@ -125,7 +125,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int connectio
         foreach (var record in traffic.Read(_lastSentMessage))
         {
             // At least one recorded call or event is sent, however large it is.
-            bytes += record.Size;
+            bytes += record.CountBytes();
             if (bytes > TrafficBytesMax && records.Count > 0)
             {
                 break;

@@ -7,35 +7,48 @@ namespace MesosMock.Server.Endpoints;
 /// Reads calls from requests, or returns a master's error. These are checks 6 to 8 of
 /// src/master/http.cpp, Master::Http::scheduler and Master::Http::api, which are the same.
 /// </summary>
-internal sealed class CallReader(EndpointServices services)
+/// <param name="services">The services of the endpoint.</param>
+/// <param name="inspect">Gets each body that is refused or has ignored names; may be null.</param>
+internal sealed class CallReader(
+    EndpointServices services, Action<HttpContext, OddBody>? inspect = null)
 {
     public async ValueTask<(T? Call, CallReply Refusal)> ReadAsync<T>(
         HttpContext context, Func<T, string?> validate, string prefix)
         where T : class, IWireMessage<T>
     {
         var contentType = context.Request.Headers.ContentType;
-        if (contentType.Count == 0)
+        var header = contentType.Count == 0 ? null : RequestHeader.ValueOf(contentType);
+        if (MediaType.Read(header ?? "", services.Options.IsContentTypeLenient) is not { } format)
         {
-            return (null, CallReply.BadRequest("Expecting 'Content-Type' to be present"));
-        }
-
-        var isLenient = services.Options.IsContentTypeLenient;
-        if (MediaType.Read(RequestHeader.ValueOf(contentType), isLenient) is not { } format)
-        {
-            const string Text =
-                $"Expecting 'Content-Type' of {MediaType.Json} or {MediaType.Protobuf}";
-            return (null, new CallReply(StatusCodes.Status415UnsupportedMediaType, Text));
+            return (null, await RefuseContentTypeAsync(context, header));
         }
 
         try
         {
             using var body = await services.Bodies.ReadAsync(context);
             services.Traffic.Begin(context, body.Body, format);
-            return Parse(body.Body, format, validate, prefix);
+            var passedOver = IgnoredNames.PassedOver;
+            var (call, refusal) = Parse(body.Body, format, validate, prefix, out var mistake);
+            if (mistake is not null || IgnoredNames.PassedOver != passedOver)
+            {
+                Inspect(context, body.Body, format, mistake);
+            }
+
+            return (call, refusal);
         }
         catch (Exception error) when (error is InvalidDataException or IOException)
         {
-            return (null, RequestBodyReader.Refuse(context, error));
+            var refusal = RequestBodyReader.Refuse(context, error);
+            if (refusal.Status == StatusCodes.Status413PayloadTooLarge)
+            {
+                inspect?.Invoke(context, new([], RequestMistake.TooLong, refusal.Status));
+            }
+            else if (error is InvalidDataException)
+            {
+                inspect?.Invoke(context, new([], RequestMistake.BadGzip));
+            }
+
+            return (null, refusal);
         }
     }
 
@@ -50,21 +63,55 @@ internal sealed class CallReader(EndpointServices services)
     /// <summary>Parses a request body as an API call, and validates the call.</summary>
     public static (T? Call, CallReply Refusal) Parse<T>(
         ReadOnlySpan<byte> body, WireFormat format, Func<T, string?> validate, string prefix)
+        where T : class, IWireMessage<T> => Parse(body, format, validate, prefix, out _);
+
+    private static (T? Call, CallReply Refusal) Parse<T>(
+        ReadOnlySpan<byte> body,
+        WireFormat format,
+        Func<T, string?> validate,
+        string prefix,
+        out RequestMistake? mistake)
         where T : class, IWireMessage<T>
     {
         if (!WireCodec.TryRead<T>(body, format, out var call, out var error))
         {
+            mistake = RequestMistake.OfBody(error, CallSketch.FormatOf(body));
             return (null, BadRequest(Describe(error), error.IsAboutUuid));
         }
 
         if (validate(call) is { } problem)
         {
+            mistake = RequestMistake.OfInvalidCall(problem);
             var isAboutUuid = call is SchedulerCall schedulerCall
                 && CallValidation.IsRefusedForUuid(schedulerCall);
             return (null, BadRequest(prefix + problem, isAboutUuid));
         }
 
+        mistake = null;
         return (call, default);
+    }
+
+    private async ValueTask<CallReply> RefuseContentTypeAsync(HttpContext context, string? header)
+    {
+        const string Text = $"Expecting 'Content-Type' of {MediaType.Json} or {MediaType.Protobuf}";
+        var refusal = header is null
+            ? CallReply.BadRequest("Expecting 'Content-Type' to be present")
+            : new CallReply(StatusCodes.Status415UnsupportedMediaType, Text);
+        var body = await UnreadBody.PeekAsync(context, TrafficLog.BodyBytesMax);
+        services.Traffic.Begin(context, body);
+        inspect?.Invoke(
+            context, new(body.Head, RequestMistake.OfContentType(header), refusal.Status));
+        return refusal;
+    }
+
+    private void Inspect(
+        HttpContext context, ReadOnlySpan<byte> body, WireFormat format, RequestMistake? mistake)
+    {
+        var bytes = body[..Math.Min(body.Length, OddBody.BytesMax)].ToArray();
+        TrafficLog.KeepMore(context, bytes);
+        var status = mistake is null ? 0 : StatusCodes.Status400BadRequest;
+        var isJson = format == WireFormat.Json;
+        inspect?.Invoke(context, new(bytes, mistake, status) { IsJson = isJson });
     }
 
     private static CallReply BadRequest(string text, bool isAboutUuid)

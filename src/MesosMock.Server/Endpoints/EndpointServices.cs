@@ -37,6 +37,8 @@ internal sealed record EndpointServices
 
     public TrafficLog Traffic => Streams.Traffic;
 
+    public required RequestNotes Notes { get; init; }
+
     public required PendingWaits Waits { get; init; }
 
     public required CancellationToken Stopping { get; init; }

@@ -17,7 +17,7 @@ internal static class EndpointTable
         .. Shared(services => new FilesEndpoint(services)),
         new(SchedulerEndpoint.Path, [Post], "The v1 API for schedulers.",
             services => new SchedulerEndpoint(services).HandleAsync) { IsBrief = true },
-        new("/master/api/v1", [Post], "The v1 API for operators.",
+        new(OperatorEndpoint.Path, [Post], "The v1 API for operators.",
             services => new OperatorEndpoint(services).HandleAsync),
         Form("/master/create-volumes", "Creates volumes: a form with an agent and volumes.",
             OperatorForms.CreateVolumes),
@@ -86,7 +86,7 @@ internal static class EndpointTable
 
     /// <summary>The fallback entry for all paths without an endpoint.</summary>
     public static readonly EndpointRow Unknown =
-        new("", Any, "", services => new UnknownPathEndpoint(services.Logger).HandleAsync);
+        new("", Any, "", services => new UnknownPathEndpoint(services.Notes).HandleAsync);
 
     private static readonly EndpointRow Control =
         new(ControlEndpoint.Path, Any, "", services => new ControlEndpoint(services).HandleAsync);

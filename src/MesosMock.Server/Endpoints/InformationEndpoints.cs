@@ -3,7 +3,6 @@ using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
 using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -188,10 +187,10 @@ internal static class SystemStatsEndpoint
 
 /// <summary>
 /// Answers requests for unknown paths. The old driver registers with a libprocess message, which is
-/// a POST to the message's name. It is logged, because otherwise the framework would wait forever
+/// a POST to the message's name. It is noted, because otherwise the framework would wait forever
 /// without a hint.
 /// </summary>
-internal sealed class UnknownPathEndpoint(ILogger logger)
+internal sealed class UnknownPathEndpoint(RequestNotes notes)
 {
     private static readonly string[] OldDriverPrefixes = ["mesos.internal.", "mesos.scheduler."];
 
@@ -206,8 +205,8 @@ internal sealed class UnknownPathEndpoint(ILogger logger)
             return PlainResponse.SendNotFound(context);
         }
 
-        var peer = $"{context.Connection.RemoteIpAddress}:{context.Connection.RemotePort}";
-        logger.OldDriverCalled(name, peer);
+        var sender = new Sender(context.Connection.RemoteIpAddress);
+        context.Features.Set(notes.AddRefusal(RequestMistake.OldDriver, sender));
 
         // 3rdparty/libprocess/src/process.cpp, ProcessManager::handle: a POST whose headers mark it
         // as a libprocess message is accepted, any other is a request for an unknown path.

@@ -14,6 +14,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
 {
     private readonly RedirectEndpoint _redirects = new(services);
     private readonly CallReader _calls = new(services);
+    private readonly RequestWatch _watch = new(services);
 
     // Each cause of a failed authentication is logged once. There are only a handful of causes,
     // plus two for each known principal.
@@ -59,8 +60,13 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         }
 
         var hasOwnView = self.State is MasterState.Following or MasterState.Deposed;
-        return hasOwnView && !IsMockPath(path)
-            ? AnswerWithOwnViewAsync(context, endpoint, self)
+        if (hasOwnView && !IsMockPath(path))
+        {
+            return AnswerWithOwnViewAsync(context, endpoint, self);
+        }
+
+        return RequestWatch.IsStray(endpoint.Row, context.Request)
+            ? _watch.ServeStrayAsync(endpoint, context)
             : null;
     }
 
@@ -101,6 +107,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
     {
         var isTurnedAway = reply.Status
             is StatusCodes.Status307TemporaryRedirect or StatusCodes.Status503ServiceUnavailable;
+        await KeepBodyAsync(context, endpoint);
         var subscriber = isTurnedAway ? await ReadSubscriberAsync(context) : null;
         if (subscriber is not null)
         {
@@ -108,7 +115,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
             await services.Loop.PostAsync(new Command.Observe(request));
         }
 
-        await SendAsync(context, endpoint, reply);
+        await _calls.RefuseAsync(context, reply);
     }
 
     /// <returns>Null unless the body is a valid SUBSCRIBE.</returns>
@@ -134,7 +141,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         }
     }
 
-    private Task RefuseAsync(
+    private async Task RefuseAsync(
         HttpContext context, ServedEndpoint endpoint, Realm realm, AuthenticationFailure failure)
     {
         var isNewCause = _logged.TryAdd((realm, failure.Why), true);
@@ -144,18 +151,34 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
         }
 
         context.Response.Headers.WWWAuthenticate = failure.Challenge;
-        return SendAsync(context, endpoint, failure.Reply);
-    }
-
-    private Task SendAsync(HttpContext context, ServedEndpoint endpoint, CallReply reply)
-    {
-        // Record the API call for the console's traffic list, even though its body was never read.
-        if (endpoint.Row.Path.StartsWith("/master/api/", StringComparison.Ordinal))
+        if (realm != Realm.Scheduler || !HttpMethods.IsPost(context.Request.Method))
         {
-            services.Traffic.Begin(context, [], WireFormat.Json);
+            await SendAsync(context, endpoint, failure.Reply);
+            return;
         }
 
-        return _calls.RefuseAsync(context, reply);
+        var body = await UnreadBody.PeekAsync(context, TrafficLog.BodyBytesMax);
+        services.Traffic.Begin(context, body);
+        _watch.OnUnauthenticated(context, body, failure);
+        await _calls.RefuseAsync(context, failure.Reply);
+    }
+
+    private async Task SendAsync(HttpContext context, ServedEndpoint endpoint, CallReply reply)
+    {
+        await KeepBodyAsync(context, endpoint);
+        await _calls.RefuseAsync(context, reply);
+    }
+
+    /// <summary>Keeps an API call for the console's traffic list, though no endpoint reads it.
+    /// </summary>
+    private async Task KeepBodyAsync(HttpContext context, ServedEndpoint endpoint)
+    {
+        var isCall = endpoint.Row.Path is SchedulerEndpoint.Path or OperatorEndpoint.Path;
+        if (isCall && services.Traffic.IsOn)
+        {
+            var body = await UnreadBody.PeekAsync(context, TrafficLog.BodyBytesMax);
+            services.Traffic.Begin(context, body);
+        }
     }
 
     private async Task AnswerWithOwnViewAsync(

@@ -12,7 +12,11 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal sealed class OperatorEndpoint(EndpointServices services)
 {
-    private readonly CallReader _calls = new(services);
+    public const string Path = "/master/api/v1";
+
+    private readonly CallReader _calls =
+        new(services, new RequestWatch(services).InspectAtOperatorApi);
+
     private readonly ReadGuard _reads = new(services);
     private readonly SubscriptionHandler _streams = new(services);
     private readonly AccessGuard _access = new(services);

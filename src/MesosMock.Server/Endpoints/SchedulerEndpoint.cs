@@ -21,7 +21,10 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         StatusCodes.Status503ServiceUnavailable,
         "MesosMock waits for a fresh framework, and this id is of an earlier cluster");
 
-    private readonly CallReader _calls = new(services);
+    private readonly CallReader _calls =
+        new(services, new RequestWatch(services).InspectAtSchedulerApi);
+
+    private readonly RequestWatch _watch = new(services);
     private readonly SubscriptionHandler _subscriptions = new(services);
 
     public async Task HandleAsync(HttpContext context)
@@ -44,6 +47,12 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         }
     }
 
+    /// <returns>Null if the request has no such header.</returns>
+    public static string? StreamIdOf(HttpContext context) =>
+        context.Request.Headers[StreamIdHeader] is { Count: > 0 } header
+            ? RequestHeader.ValueOf(header)
+            : null;
+
     private static string? ValidateAnonymous(Call call) => CallValidation.Validate(call);
 
     private static Func<Call, string?> CreateValidator(string principal) =>
@@ -65,14 +74,19 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
     {
         if (AcceptedFormat.Negotiate(context) is not { } format)
         {
+            var accept = RequestHeader.ValueOf(context.Request.Headers.Accept);
+            var mistake = RequestMistake.OfAccept(accept);
+            _watch.OnRefused(context, call, mistake, AcceptedFormat.Refusal.Status);
             await RefuseAsync(context, AcceptedFormat.Refusal);
         }
         else if (context.Request.Headers.ContainsKey(StreamIdHeader))
         {
             const string Text = $"Subscribe calls should not include the '{StreamIdHeader}' header";
             var info = call.Subscribe!.FrameworkInfo; // validated
+            var reply = CallReply.BadRequest(Text);
+            _watch.OnRefused(context, call, RequestMistake.StreamId, reply.Status);
             await ObserveAsync(new SeenRequest.SubscribeWithStreamId(StreamIdOf(context), info));
-            await _calls.RefuseAsync(context, CallReply.BadRequest(Text), StreamIdOf(context));
+            await _calls.RefuseAsync(context, reply, StreamIdOf(context));
         }
         else if (await FindRefusalAsync(context, call) is { } refusal)
         {
@@ -161,11 +175,6 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
         await answer;
     }
-
-    private static string? StreamIdOf(HttpContext context) =>
-        context.Request.Headers[StreamIdHeader] is { Count: > 0 } header
-            ? RequestHeader.ValueOf(header)
-            : null;
 
     /// <summary>Notifies the linter if a client waits too long for a response that a fault holds
     /// back. The response also ends if the client gives up.</summary>

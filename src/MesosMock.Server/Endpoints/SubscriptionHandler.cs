@@ -15,6 +15,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
     private static readonly CallReply Opened = new(StatusCodes.Status200OK, "");
 
     private readonly ClientProcesses _clients = new(services.Streams.Time);
+    private readonly RequestWatch _watch = new(services);
 
     /// <summary>Opens a scheduler's stream and waits for its end.</summary>
     /// <returns>Completes when the stream has ended and the simulator knows that.</returns>
@@ -25,6 +26,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         // Random even if the run has a given seed: a stream id must never repeat.
         var streamId = Guid.NewGuid().ToString();
         context.Response.Headers[SchedulerEndpoint.StreamIdHeader] = streamId;
+        _watch.OnSubscribed(context, call.Subscribe!.FrameworkInfo.Name, streamId); // validated
         var output = await RecordOutput.StartAsync(context, format);
         using var stream = new SchedulerStream(streamId, format, output, services.Streams)
         {

@@ -148,6 +148,13 @@ internal static class RequestPath
         return Uri.UnescapeDataString(ExtractPath(target));
     }
 
+    /// <summary>The path and the query of a request, as they were sent.</summary>
+    public static string TargetOf(HttpContext context)
+    {
+        var target = context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget;
+        return target.StartsWith('/') ? target : RemoveSchemeAndHost(target);
+    }
+
     /// <summary>Reads the path from a request target.</summary>
     /// <param name="target">The target as it was sent: a path with query, or a whole URL.</param>
     /// <param name="path">The path as it was sent, without query.</param>

@@ -110,6 +110,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// supervisor.</summary>
     public SchedulerDriver? Scheduler { get; init; }
 
+    /// <summary>The notes that a console's snapshot gets; null for none.</summary>
+    public RequestNotes? Notes { get; init; }
+
     /// <summary>The cluster's totals so far; only read them after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
 
@@ -176,7 +179,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     public async ValueTask<ClusterView> TakeConsoleViewAsync(string? described)
     {
         await PrepareViewAsync().ConfigureAwait(false);
-        return await ReadAsync(cluster => cluster.ViewForConsole(described)).ConfigureAwait(false);
+        var view =
+            await ReadAsync(cluster => cluster.ViewForConsole(described)).ConfigureAwait(false);
+        return Notes?.Read(view.HasFramework) is [_, ..] notes ? view.With(notes) : view;
     }
 
     /// <summary>Makes the simulator run the work that is due.</summary>

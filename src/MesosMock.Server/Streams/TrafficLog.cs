@@ -153,6 +153,29 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         }
     }
 
+    /// <summary>Keeps a body that no endpoint reads, until its reply is known.</summary>
+    public void Begin(HttpContext context, UnreadBody body)
+    {
+        if (_isOn && TryReserveRoom())
+        {
+            // Text that is not JSON is still shown as text.
+            var isBinary = CallSketch.FormatOf(body.Head) == WireFormat.Protobuf
+                && body.Head.AsSpan().ContainsAnyInRange((byte)0, (byte)'\b');
+            var format = isBinary ? WireFormat.Protobuf : WireFormat.Json;
+            var start = time.GetTimestamp();
+            context.Features.Set(new PendingCall(start, format, body.Size, body.Head));
+        }
+    }
+
+    /// <summary>Keeps more of a body from which the parsed call differs.</summary>
+    public static void KeepMore(HttpContext context, byte[] head)
+    {
+        if (context.Features.Get<PendingCall>() is { } pending)
+        {
+            context.Features.Set(pending with { Head = head });
+        }
+    }
+
     /// <summary>Whether a call is to be kept with its reply; without a free slot it is only
     /// counted.</summary>
     public bool TryReserveCall(HttpContext context, bool isAcknowledgement)
@@ -203,7 +226,6 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 
         var pending = context.Features.Get<PendingCall>()!; // a reserved call has one
 
-        var headers = context.Request.Headers;
         Add(new TrafficRecord
         {
             IsCall = true,
@@ -215,16 +237,40 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             Status = reply.Status,
             Answer = reply.Body,
             Latency = time.GetElapsedTime(pending.Start),
-            Headers = [.. headers.Select(header => Redact(header.Key, $"{header.Value}"))],
+            Headers = ListHeaders(context.Request.Headers),
             Body = pending.Head,
             Message = message,
             Interference = interference,
+            Method = context.Request.Method,
+            Target = RequestPath.TargetOf(context),
+            Note = context.Features.Get<RequestNote>(),
         });
+    }
+
+    /// <summary>A repeated header keeps its lines, since a master reads only the last.</summary>
+    private static List<KeyValuePair<string, string>> ListHeaders(IHeaderDictionary headers)
+    {
+        List<KeyValuePair<string, string>> lines = new(headers.Count);
+        foreach (var (name, values) in headers)
+        {
+            foreach (var value in values)
+            {
+                lines.Add(Redact(name, value ?? ""));
+            }
+        }
+
+        return lines;
     }
 
     /// <summary>Redacts credentials, leaving only the scheme.</summary>
     private static KeyValuePair<string, string> Redact(string header, string value)
     {
+        // A browser sends the cookies of all servers on this host.
+        if (header.Equals("Cookie", StringComparison.OrdinalIgnoreCase))
+        {
+            return new(header, "***");
+        }
+
         if (!header.EndsWith("Authorization", StringComparison.OrdinalIgnoreCase))
         {
             return new(header, value);
@@ -246,7 +292,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             return;
         }
 
-        var cost = (int)Math.Min(int.MaxValue, (long)record.Size + record.Body.Length);
+        var cost = (int)Math.Min(int.MaxValue, record.CountBytes());
         var replacedCost = Interlocked.Exchange(ref _costs[index], cost);
         var totalBytes = Interlocked.Add(ref _bytes, cost - replacedCost);
         if (totalBytes > BytesMax)

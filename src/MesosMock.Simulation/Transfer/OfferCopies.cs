@@ -26,7 +26,10 @@ internal static class OfferCopies
 
     private static OfferNote CopyNote(ViewCodec codec, OfferNote? source) => new(
         codec.Text(source?.Text),
-        codec.Text(source?.Advice));
+        codec.Text(source?.Advice))
+    {
+        FrameworkId = codec.TextOrNull(source?.FrameworkId),
+    };
 
     private static OfferDescription CopyDescription(ViewCodec codec, OfferDescription? source) =>
         new(

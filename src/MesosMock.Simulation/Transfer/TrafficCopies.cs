@@ -31,6 +31,18 @@ internal static class TrafficCopies
         Body = codec.Memory(source?.Body ?? default),
         Message = CopyTrafficMessage(codec, source?.Message),
         Interference = codec.PartOrNull(source?.Interference, CopyInterference),
+        Method = codec.TextOrNull(source?.Method),
+        Target = codec.TextOrNull(source?.Target),
+        Note = codec.PartOrNull(source?.Note, CopyRequestNote),
+    };
+
+    public static RequestNote CopyRequestNote(ViewCodec codec, RequestNote? source) => new(
+        codec.Number(source?.Kind),
+        codec.Text(source?.Cause),
+        codec.Text(source?.Remedy))
+    {
+        StreamId = codec.TextOrNull(source?.StreamId),
+        IsAboutOffers = codec.Flag(source?.IsAboutOffers),
     };
 
     public static HeldMessageView Of(ViewCodec codec, HeldMessageView? source) => new(

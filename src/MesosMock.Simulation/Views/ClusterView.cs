@@ -158,6 +158,10 @@ public sealed partial class ClusterView
     /// not for a console, or comes from an older mock.</summary>
     internal IReadOnlyList<FrameworkHealth> Health { get; init; } = [];
 
+    /// <summary>The server's notes on wrong requests, which it adds to a console's snapshot.
+    /// </summary>
+    internal IReadOnlyList<RequestNote> RequestNotes { get; private set; } = [];
+
     /// <summary>When the simulation began; a master failover does not change it.</summary>
     internal Instant StartedAt { get; }
 
@@ -329,6 +333,14 @@ public sealed partial class ClusterView
     {
         var copy = (ClusterView)MemberwiseClone();
         copy.Rights = rights;
+        return copy;
+    }
+
+    /// <summary>The same snapshot, with the server's notes.</summary>
+    internal ClusterView With(IReadOnlyList<RequestNote> notes)
+    {
+        var copy = (ClusterView)MemberwiseClone();
+        copy.RequestNotes = notes;
         return copy;
     }
 

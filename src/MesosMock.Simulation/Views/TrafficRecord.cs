@@ -67,6 +67,28 @@ public sealed record TrafficRecord
 
     /// <summary>What a fault did to the message; null for nothing.</summary>
     internal Interference? Interference { get; init; }
+
+    /// <summary>The method of a call's request; null for events, and from an older mock.</summary>
+    internal string? Method { get; init; }
+
+    /// <summary>The path and the query of a call as they were sent; null for events, and from an
+    /// older mock.</summary>
+    internal string? Target { get; init; }
+
+    /// <summary>What is wrong with a call; null if the server has noted nothing.</summary>
+    internal RequestNote? Note { get; init; }
+
+    /// <summary>About how much memory the record keeps alive.</summary>
+    internal long CountBytes()
+    {
+        long characters = Path.Length + Answer.Length + (Target?.Length ?? 0);
+        for (var i = 0; i < Headers.Count; i++)
+        {
+            characters += Headers[i].Key.Length + Headers[i].Value.Length;
+        }
+
+        return (long)Size + Body.Length + (sizeof(char) * characters);
+    }
 }
 
 /// <summary>The number of calls and events since the capture of traffic began, kept or

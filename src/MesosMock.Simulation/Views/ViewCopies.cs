@@ -57,6 +57,7 @@ public sealed partial class ClusterView
         Maintenance = codec.List(source?.Maintenance, CopyMaintenance);
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
         NextUndo = codec.PartOrNull(source?.NextUndo, CopyNextUndo);
+        RequestNotes = codec.List(source?.RequestNotes, TrafficCopies.CopyRequestNote);
     }
 
     /// <summary>Where the released format has the played scenario without a process.</summary>

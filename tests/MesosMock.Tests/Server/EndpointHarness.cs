@@ -35,6 +35,7 @@ internal sealed class EndpointHarness : IDisposable
             Hosts = new("localhost"),
             Bodies = new RequestBodyReader(1 << 20, NullLogger.Instance),
             Journal = Journal,
+            Notes = new(hub, NullLogger.Instance, time),
             Waits = new PendingWaits(Journal),
             Stopping = CancellationToken.None,
             Options = new() { Cluster = cluster.Simulator.Options, LogFile = logFile },

@@ -46,6 +46,19 @@ public sealed class TrafficLogTests
     }
 
     [Fact]
+    public void The_byte_limit_of_the_traffic_log_covers_headers_and_answers()
+    {
+        var log = new TrafficLog(new FakeTimeProvider());
+        var text = new string('x', (int)(TrafficLog.BytesMax / 8));
+
+        log.Add(new TrafficRecord { Headers = [new("X", text)], Answer = text });
+        Assert.Equal(1, log.First);
+        log.Add(new TrafficRecord { Headers = [new("X", text)], Answer = text });
+
+        Assert.Equal(2, log.First);
+    }
+
+    [Fact]
     public void Concurrent_writes_to_the_traffic_log_lose_none_of_the_newest_messages()
     {
         const int Messages = 20 * TrafficLog.RecordsMax;

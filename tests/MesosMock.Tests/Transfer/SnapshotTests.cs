@@ -265,6 +265,9 @@ public sealed class SnapshotTests
         Body = new byte[] { 1, 2, 3 },
         Message = message,
         Interference = new(default, new(3, "update.lost")),
+        Method = "PUT",
+        Target = "/api/v1/scheduler?a=1",
+        Note = new(RequestNoteKind.Misspelt, "cause", "remedy") { StreamId = "stream" },
     };
 
     private static string? TextOf(TrafficMessage? message) => message is null

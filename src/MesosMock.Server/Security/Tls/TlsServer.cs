@@ -16,9 +16,6 @@ namespace MesosMock.Server.Security;
 /// </summary>
 internal sealed class TlsServer
 {
-    // TLS begins with this byte, and no HTTP request does.
-    private const byte HandshakeRecord = 0x16;
-
     // A TLS connection that is closed unused after more than this time counts as a spare
     // connection, not as a rejected certificate.
     private static readonly TimeSpan RefusalTimeMax = TimeSpan.FromSeconds(1);
@@ -79,19 +76,21 @@ internal sealed class TlsServer
     /// <summary>Serves one connection.</summary>
     /// <param name="connection">The connection of a socket.</param>
     /// <param name="next">The web server.</param>
-    public async Task ServeAsync(ConnectionContext connection, ConnectionDelegate next)
+    /// <param name="notes">Gets the mistakes of clients; null at a port without schedulers.</param>
+    public async Task ServeAsync(
+        ConnectionContext connection, ConnectionDelegate next, RequestNotes? notes)
     {
         var stopping = connection.Features
             .GetRequiredFeature<IConnectionLifetimeNotificationFeature>().ConnectionClosedRequested;
-        var firstByte = await PeekAsync(connection, stopping).ConfigureAwait(false);
-        if (firstByte is null)
+        var protocol = await FirstBytes.PeekAsync(connection, stopping).ConfigureAwait(false);
+        if (protocol == ClientProtocol.None)
         {
             return;
         }
 
-        if (firstByte == HandshakeRecord)
+        if (protocol == ClientProtocol.Tls)
         {
-            await ServeTlsAsync(connection, next, stopping).ConfigureAwait(false);
+            await ServeTlsAsync(connection, next, notes, stopping).ConfigureAwait(false);
         }
         else if (_options.SupportsDowngrade)
         {
@@ -100,27 +99,16 @@ internal sealed class TlsServer
         else
         {
             _log.Write(AddressOf(connection.RemoteEndPoint), HandshakeLog.PlainHttp);
+            if (protocol != ClientProtocol.Browser)
+            {
+                Note(notes, connection, HandshakeLog.PlainHttp);
+            }
         }
     }
 
-    /// <returns>The first byte; null if the client has gone without one, as probes do.</returns>
-    private static async Task<byte?> PeekAsync(
-        ConnectionContext connection, CancellationToken cancellationToken)
-    {
-        try
-        {
-            var input = connection.Transport.Input;
-            var read = await input.ReadAsync(cancellationToken).ConfigureAwait(false);
-            var bytes = read.Buffer;
-            byte? first = bytes.IsEmpty ? null : bytes.FirstSpan[0];
-            input.AdvanceTo(bytes.Start);
-            return first;
-        }
-        catch (Exception error) when (error is IOException or OperationCanceledException)
-        {
-            return null;
-        }
-    }
+    private static void Note(RequestNotes? notes, ConnectionContext connection, Refusal refusal) =>
+        notes?.AddRefusal(
+            RequestMistake.OfHandshake(refusal.Cause, refusal.Remedy), Sender.Of(connection));
 
     private static IPAddress AddressOf(EndPoint? endPoint)
     {
@@ -141,7 +129,10 @@ internal sealed class TlsServer
     }
 
     private async Task ServeTlsAsync(
-        ConnectionContext connection, ConnectionDelegate next, CancellationToken stopping)
+        ConnectionContext connection,
+        ConnectionDelegate next,
+        RequestNotes? notes,
+        CancellationToken stopping)
     {
         // The thread of the socket answers calls of schedulers, and must not wait while a TLS key
         // is generated.
@@ -156,6 +147,13 @@ internal sealed class TlsServer
             if (refusal is not null)
             {
                 _log.Write(peer, refusal);
+
+                // A browser ends handshakes even after its user has accepted the certificate.
+                if (notes is { HasSubscriber: false })
+                {
+                    Note(notes, connection, refusal);
+                }
+
                 return;
             }
 

@@ -30,8 +30,11 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         .Where(framework => IsLate(framework) || FindRefusal(framework) is not null)
         .OrderBy(framework => framework.Offers.Count > 0)
         .Take(FrameworksMax)
-        .SelectMany(framework =>
-            !IsLate(framework) && FindRefusal(framework) is { } note ? [note] : Explain(framework));
+        .SelectMany(
+            framework => !IsLate(framework) && FindRefusal(framework) is { } note
+                ? [note]
+                : Explain(framework),
+            (framework, note) => note with { FrameworkId = framework.Id.Value });
 
     private static bool HasLaunched(Framework framework) =>
         framework.Launches > 0 || framework.Tasks.Count > 0;

@@ -45,6 +45,9 @@ internal sealed record OfferReport
 /// empty.</param>
 internal sealed record OfferNote(string Text, string Advice = "")
 {
+    /// <summary>The framework that a warning is about; null for other notes.</summary>
+    public string? FrameworkId { get; init; }
+
     public string FullText => Advice is "" ? Text : $"{Text}; {Advice}";
 }
 
