@@ -1,5 +1,3 @@
-using System.Text.Json;
-using MesosMock.Protocol.V1.Scheduler;
 using MasterCall = MesosMock.Protocol.V1.Master.Call;
 
 namespace MesosMock.Console.Data;
@@ -23,10 +21,11 @@ internal static class RefusedCall
     }
 
     /// <summary>The framework that sent a refused call, found by stream ID or framework ID; if none
-    /// matches, the ID itself.</summary>
+    /// matches, the name or the ID in the body.</summary>
     public static string? SenderOf(TrafficRecord record, ClusterView view)
     {
-        var id = ReadFrameworkId(record);
+        var sketch = CallSketch.Of(record.Body.Span);
+        var id = sketch.FrameworkId;
         var stream = record.StreamId ?? FindStreamHeader(record);
         foreach (var framework in view.Frameworks)
         {
@@ -37,7 +36,7 @@ internal static class RefusedCall
             }
         }
 
-        return id;
+        return sketch.FrameworkName ?? id;
     }
 
     private static string? FindStreamHeader(TrafficRecord record) => record.Headers
@@ -46,76 +45,17 @@ internal static class RefusedCall
 
     private static string? ReadType(TrafficRecord record)
     {
-        if (record.Format == WireFormat.Json)
-        {
-            return JsonText(record.Body.Span, "type"u8);
-        }
-
-        return record.Path == SchedulerPath
-            ? BinaryType<Call>(record, call => NameOf(call.Type))
-            : BinaryType<MasterCall>(record, call => NameOf(call.Type));
-    }
-
-    private static string? ReadFrameworkId(TrafficRecord record)
-    {
-        if (record.Format == WireFormat.Json)
-        {
-            return JsonText(record.Body.Span, "framework_id"u8, "value"u8);
-        }
-
-        return WireCodec.TryRead<Call>(record.Body.Span, record.Format, out var call, out _)
-            ? call.FrameworkId?.Value
-            : null;
-    }
-
-    /// <summary>A string property of the body, or of an object in it. The body may be cut
-    /// off.</summary>
-    private static string? JsonText(
-        ReadOnlySpan<byte> body, ReadOnlySpan<byte> name, ReadOnlySpan<byte> inner = default)
-    {
-        var reader = new Utf8JsonReader(body, isFinalBlock: false, state: default);
-        var wanted = name;
-        var depth = 1;
-        try
-        {
-            while (reader.Read())
-            {
-                var isWantedProperty = reader.CurrentDepth == depth
-                    && reader.TokenType == JsonTokenType.PropertyName
-                    && reader.ValueTextEquals(wanted);
-                if (!isWantedProperty)
-                {
-                    continue;
-                }
-
-                if (!reader.Read())
-                {
-                    return null;
-                }
-
-                if (reader.TokenType != JsonTokenType.StartObject)
-                {
-                    return reader.TokenType == JsonTokenType.String ? reader.GetString() : null;
-                }
-
-                wanted = inner;
-                depth++;
-            }
-        }
-        catch (Exception error) when (error is JsonException or InvalidOperationException)
-        {
-            // The refused call's body is not valid JSON, so its call type is unknown.
-        }
-
-        return null;
+        var sketch = CallSketch.Of(record.Body.Span);
+        return record.Format == WireFormat.Json || record.Path == SchedulerPath || sketch.Subscribes
+            ? sketch.TypeName ?? NameOf(sketch.Type)
+            : ReadOperatorType(record);
     }
 
     private static string? NameOf<T>(T? type)
         where T : struct, Enum => type is { } known ? EnumNames<T>.Name(known) : null;
 
-    private static string? BinaryType<T>(TrafficRecord record, Func<T, string?> typeOf)
-        where T : IWireMessage<T> =>
-        WireCodec.TryRead<T>(record.Body.Span, record.Format, out var call, out _)
-            ? typeOf(call)
+    private static string? ReadOperatorType(TrafficRecord record) =>
+        WireCodec.TryRead<MasterCall>(record.Body.Span, record.Format, out var call, out _)
+            ? NameOf(call.Type)
             : null;
 }

@@ -6,17 +6,6 @@ internal static class TrafficTexts
 {
     private const int TasksInLineMax = 3;
 
-    private const string Watch = """{"type":"SUBSCRIBE"}""";
-
-    private const string Subscribe = """
-        {"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"root","name":"curl"}}}
-        """;
-
-    // Hop-by-hop headers, and headers that curl sets itself.
-    private static readonly string[] OwnHeaders =
-        ["Host", "Content-Length", "Expect", "Connection", "Transfer-Encoding", "User-Agent",
-         "Content-Encoding", "Accept-Encoding", "Content-Type"];
-
     public static void WriteLine(TrafficRow row, TextLine line)
     {
         var record = row.Record;
@@ -63,12 +52,24 @@ internal static class TrafficTexts
         return line.ToString();
     }
 
+    /// <summary>A call's text as it was sent, if it was kept. Otherwise the message in the JSON of
+    /// the master.</summary>
+    public static string Json(TrafficRecord record) =>
+        record is { IsCall: true, Format: WireFormat.Json, Body.IsEmpty: false }
+            && record.Body.Length == record.Size
+            ? Encoding.UTF8.GetString(record.Body.Span)
+            : JsonOfMaster(record);
+
     /// <summary>The message in the JSON of the master, or the raw text if it could not be
     /// parsed.</summary>
-    public static string Json(TrafficRecord record) => Encoding.UTF8.GetString(
+    public static string JsonOfMaster(TrafficRecord record) => Encoding.UTF8.GetString(
         record.Message is { } message
             ? message.Encode(WireFormat.Json)
             : record.Body.Span.ToArray());
+
+    /// <summary>The method and the target of a call, or the path of an event's stream.</summary>
+    public static string RequestLine(TrafficRecord record) =>
+        record.IsCall ? $"{record.Method ?? "POST"} {record.Target ?? record.Path}" : record.Path;
 
     /// <summary>Reports missing bytes, because only the start of a refused body is kept. Empty if
     /// nothing is missing.</summary>
@@ -83,39 +84,6 @@ internal static class TrafficTexts
             ? message.Encode(record.Format)
             : record.Body.ToArray();
 
-    /// <summary>The curl command that repeats a call. For an event: the command that opens such a
-    /// stream.</summary>
-    public static string Curl(TrafficRecord record, string url)
-    {
-        var start = $"curl -sS -N {url}{record.Path} \\\n  -H 'Content-Type: application/json'";
-        if (!record.IsCall)
-        {
-            var body = record.Path.EndsWith("/scheduler", StringComparison.Ordinal)
-                ? Subscribe
-                : Watch;
-            var eventAsComment = "# " + Json(record).ReplaceLineEndings("\n# ");
-            return $"{eventAsComment}\n{start} \\\n  --data-raw {Quote(body)}";
-        }
-
-        var text = new StringBuilder(start);
-        foreach (var (name, value) in record.Headers)
-        {
-            if (!OwnHeaders.Contains(name, StringComparer.OrdinalIgnoreCase))
-            {
-                text.Append(" \\\n  -H ").Append(Quote($"{name}: {value}"));
-            }
-        }
-
-        text.Append(" \\\n  --data-raw ").Append(Quote(Json(record)));
-        var missing = Missing(record);
-        if (missing.Length > 0)
-        {
-            text.Append("\n# ").Append(missing);
-        }
-
-        return text.ToString();
-    }
-
     /// <summary>Sixteen bytes as a line of a hex dump.</summary>
     public static string Hex(ReadOnlySpan<byte> bytes, int offset)
     {
@@ -129,12 +97,5 @@ internal static class TrafficTexts
     {
         var character = (char)value;
         return char.IsBetween(character, ' ', '~') ? character : '.';
-    }
-
-    /// <summary>Quotes for a shell: <c>it's</c> becomes <c>'it'\''s'</c>.</summary>
-    private static string Quote(string text)
-    {
-        var escaped = text.Replace("'", @"'\''");
-        return $"'{escaped}'";
     }
 }

@@ -175,7 +175,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     protected override string? JsonOf(TrafficRow row)
     {
-        var text = TrafficTexts.Json(row.Record);
+        var text = TrafficTexts.JsonOfMaster(row.Record);
         return row.Record.Message is null ? $"\"{JsonEncodedText.Encode(text)}\"" : text;
     }
 
@@ -183,7 +183,8 @@ internal sealed class TrafficPane(ConsoleSources sources)
     {
         if (index == 0)
         {
-            line.Add(Tone.Title, row.Type).Add(Tone.Dim, "  ").Add(row.Record.Path)
+            line.Add(Tone.Title, row.Type).Add(Tone.Dim, "  ")
+                .Add(TrafficTexts.RequestLine(row.Record))
                 .Add("  stream ").Add(row.Record.StreamId ?? "none")
                 .Add(row.Record.Format == WireFormat.Json ? "  JSON" : "  protobuf");
             return true;
@@ -195,8 +196,19 @@ internal sealed class TrafficPane(ConsoleSources sources)
             return true;
         }
 
-        var others = Conversation(row);
         var headerLines = row.Record.Answer.Length > 0 ? 2 : 1;
+        if (row.Record.Note is { } note)
+        {
+            if (index == headerLines)
+            {
+                line.Add(Tone.Changing, note.FullText);
+                return true;
+            }
+
+            headerLines++;
+        }
+
+        var others = Conversation(row);
         var place = index - headerLines;
         if (place < others.Count)
         {
@@ -229,10 +241,10 @@ internal sealed class TrafficPane(ConsoleSources sources)
             OnRow((row, _) => SelectNextOfTask(row, step: -1))),
     ];
 
-    /// <summary>Whether a message is routine. A message that was refused or hit by a fault never
-    /// is.</summary>
+    /// <summary>Whether a message is routine. A message that was refused, was hit by a fault or
+    /// has a note never is.</summary>
     private static bool IsRoutine(TrafficRow row) =>
-        row.IsUndisturbed
+        row is { IsUndisturbed: true, Record.Note: null }
         && row.Type is "HEARTBEAT" or "OFFERS" or "DECLINE" or "SUPPRESS" or "REVIVE";
 
     /// <summary>Acknowledgements are shown in the rows of their updates, unless the search text
@@ -262,11 +274,13 @@ internal sealed class TrafficPane(ConsoleSources sources)
         page.AddFact(record.IsCall ? "Call" : "Event", row.Type);
         page.AddFact("Time", $"{record.Time:HH:mm:ss.fff}");
         page.AddFact("Framework", row.Framework);
+        page.AddFact("Method", record.Method);
         page.AddFact("Path", record.Path);
         page.AddFact("Stream", record.StreamId);
         page.AddFact("Size", $"{record.Size:N0} bytes of {format}");
         page.AddFact("Status code", TextOf(WriteStatus));
         page.AddFact("Result", TextOf(WriteResult));
+        page.AddFact("Hint", record.Status >= 400 ? record.Note?.FullText : null);
         page.AddFact("Latency", TextOf(WriteDelay));
         page.AddFact("State", row.State);
 
@@ -470,6 +484,10 @@ internal sealed class TrafficPane(ConsoleSources sources)
         if (record.Status >= 400)
         {
             line.Add(Tone.Failed, $"{ThemeMarks.Failed} {record.Status} {record.Answer}");
+        }
+        else if (record.Note is { } note)
+        {
+            line.Add(Tone.Changing, $"{ThemeMarks.Changing} {note.FullText}");
         }
         else if (row is { Record.IsCall: false, Delay: not null })
         {

@@ -1,0 +1,107 @@
+using System.Text;
+using System.Text.Unicode;
+
+namespace MesosMock.Console.Data;
+
+/// <summary>Writes the curl command that repeats a request, for a POSIX shell.</summary>
+internal static class CurlCommand
+{
+    private const string NextLine = " \\\n  ";
+    private const string Watch = """{"type":"SUBSCRIBE"}""";
+
+    private const string Subscribe = """
+        {"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"root","name":"curl"}}}
+        """;
+
+    // Hop-by-hop headers, and headers that curl sets itself.
+    private static readonly string[] OwnHeaders =
+        ["Host", "Content-Length", "Expect", "Connection", "Transfer-Encoding", "Accept-Encoding"];
+
+    private static ReadOnlySpan<byte> GzipStart => [0x1F, 0x8B];
+
+    /// <summary>For an event: the command that opens such a stream.</summary>
+    public static string Of(TrafficRecord record, string url)
+    {
+        if (!record.IsCall)
+        {
+            return OfEvent(record, url);
+        }
+
+        var body = TrafficTexts.Raw(record);
+        var target = record.Target ?? record.Path;
+        var command = $"curl -sS -N{ChooseMethod(record, body)} {QuoteUrl(url, target)}";
+        foreach (var header in ListHeaders(record, body))
+        {
+            command += $"{NextLine}-H {PosixShell.Quote(header)}";
+        }
+
+        var missing = TrafficTexts.Missing(record);
+        return AddBody(command, body) + (missing is "" ? "" : $"\n# {missing}");
+    }
+
+    private static string OfEvent(TrafficRecord record, string url)
+    {
+        var body = record.Path.EndsWith("/scheduler", StringComparison.Ordinal) ? Subscribe : Watch;
+        var lines = TrafficTexts.Json(record).Split('\n');
+        var comment = lines.Select(line => $"# {SafeText.Of(line)}");
+        return $"{string.Join('\n', comment)}\ncurl -sS -N {QuoteUrl(url, record.Path)}"
+            + $"{NextLine}-H 'Content-Type: application/json'{NextLine}--data-raw '{body}'";
+    }
+
+    private static string ChooseMethod(TrafficRecord record, byte[] body)
+    {
+        var method = record.Method ?? "POST";
+        var usual = body.Length > 0 ? "POST" : "GET";
+        if (method == usual)
+        {
+            return "";
+        }
+
+        // With -X HEAD, curl would wait for a body.
+        return method == "HEAD" && body.Length == 0 ? " --head" : $" -X {PosixShell.Quote(method)}";
+    }
+
+    private static string QuoteUrl(string url, string target)
+    {
+        var keepsDots = target.Contains("/.", StringComparison.Ordinal) ? "--path-as-is " : "";
+        var keepsBrackets = target.AsSpan().ContainsAny("[]{}") ? "--globoff " : "";
+        return keepsDots + keepsBrackets + PosixShell.Quote(url + target);
+    }
+
+    private static IEnumerable<string> ListHeaders(TrafficRecord record, byte[] body)
+    {
+        var isInflated = !body.AsSpan().StartsWith(GzipStart);
+        foreach (var (name, value) in record.Headers)
+        {
+            // curl takes "@name" for a file to read headers from.
+            var isLeftOut = OwnHeaders.Any(own => Is(name, own)) || name.StartsWith('@')
+                || (Is(name, "Content-Encoding") && value == "gzip" && isInflated);
+            if (!isLeftOut)
+            {
+                yield return value is "" ? $"{name};" : $"{name}: {value}";
+            }
+        }
+
+        if (body.Length > 0 && !record.Headers.Any(header => Is(header.Key, "Content-Type")))
+        {
+            // Otherwise curl would add that of a form.
+            yield return "Content-Type:";
+        }
+
+        static bool Is(string name, string other) =>
+            name.Equals(other, StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static string AddBody(string command, byte[] body)
+    {
+        if (body.Length == 0)
+        {
+            return command;
+        }
+
+        var text = Encoding.UTF8.GetString(body);
+        return Utf8.IsValid(body) && text.Split('\n').All(PosixShell.IsVisible)
+            ? $"{command}{NextLine}--data-raw {PosixShell.QuoteVisible(text)}"
+            : $"{PosixShell.Print(body)} |\n{command}{NextLine}--data-binary @-";
+    }
+}
