@@ -53,8 +53,15 @@ internal static class StartPanel
         var head = context.Checks.Current is { IsOver: true } run
             ? fitter.Fit(CheckText.VerdictOf(run), rowsMax: size.Height / 3)
             : [DescribeProcess(scheduler, context)];
-        var advice = ToneText.Of(Tone.Text, $"  likely cause: {cause}");
-        List<ToneText> lines = [.. head, .. advice.Wrap(size.Width, fitter.Wrap)];
+        List<ToneText> lines = [.. head];
+
+        // A refused request stands above these rows, and is better than any guess.
+        if (!context.View.RequestNotes.Any(note => note.Kind == RequestNoteKind.Refused))
+        {
+            var advice = ToneText.Of(Tone.Text, $"  likely cause: {cause}");
+            lines.AddRange(advice.Wrap(size.Width, fitter.Wrap));
+        }
+
         if (scheduler.ExitCode is not null && context.Checks.Suggest() is { } hint)
         {
             lines.Add(hint);

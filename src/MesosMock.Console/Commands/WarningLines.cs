@@ -1,12 +1,47 @@
 using System.Drawing;
-using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Commands;
 
 /// <summary>The warnings in the panel: what keeps a framework from its work.</summary>
 internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 {
+    private const int NotesMax = 2;
+
+    // A refusal needs its cause and its remedy, even if nothing else fits.
+    private const int RefusalRowsMin = 2;
+
     private ConsoleContext Context => app.Context;
+
+    /// <summary>The rows above all others: the requests that the master has refused, and the
+    /// misspelt names of a process that has exited without a story.</summary>
+    public List<ToneText> FitRefusals(ClusterView view, Size size)
+    {
+        var hasStories = view.StoriesByLastAction.Count > 0;
+        var notes = FindNotes(view, RequestNoteKind.Refused);
+        if (ShowsMisspeltFirst(view))
+        {
+            notes = notes.Concat(FindNotes(view, RequestNoteKind.Misspelt));
+        }
+
+        // The story of an action keeps its verdict. Only the newest note may be cut.
+        var room = hasStories ? size.Height - 1 : size.Height;
+        var half = Math.Max(RefusalRowsMin, size.Height / 2);
+        List<ToneText> rows = [];
+        foreach (var note in notes.Take(NotesMax))
+        {
+            var own = WriteNote(note, size.Width);
+            if (rows.Count == 0 && room > 0)
+            {
+                rows.AddRange(StepLines.Cut(own, room));
+            }
+            else if (rows.Count + own.Count <= Math.Min(room, half))
+            {
+                rows.AddRange(own);
+            }
+        }
+
+        return rows;
+    }
 
     /// <summary>Fits the warnings into the panel. If the reasons why nothing launches are cut, the
     /// last row says where to read them.</summary>
@@ -17,7 +52,7 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
             return [];
         }
 
-        List<ToneText> lines = [.. StepLines.Cut(WriteWarnings(view, size.Width), size.Height)];
+        List<ToneText> lines = [.. StepLines.Cut(WriteAll(view, size.Width), size.Height)];
         if (size.Height > 2 && WriteLaunchReasons(view, size.Width).Count() > size.Height)
         {
             lines[^1] = new TextLine().Add(Tone.Dim, "… press ")
@@ -28,12 +63,60 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
         return lines;
     }
 
+    private static bool ShowsMisspeltFirst(ClusterView view) =>
+        view is { Scheduler.State: SchedulerState.Exited, StoriesByLastAction: [] };
+
+    private static IEnumerable<RequestNote> FindNotes(ClusterView view, RequestNoteKind kind) =>
+        view.RequestNotes.Where(note => note.Kind == kind)
+            .OrderByDescending(note => note.IsAboutOffers);
+
+    /// <summary>Whether a framework has misspelt its answer to offers. The usual advice about
+    /// offers then misleads, since the master has not seen what the framework meant.</summary>
+    private static bool HasMisspeltAnswer(ClusterView view, string? frameworkId) =>
+        frameworkId is not null
+        && view.FindFramework(new(frameworkId))?.StreamId is { } stream
+        && FindNotes(view, RequestNoteKind.Misspelt)
+            .Any(note => note.IsAboutOffers && note.StreamId == stream);
+
+    /// <summary>The remedy has a row of its own, unless all fits into one.</summary>
+    private List<ToneText> WriteNote(RequestNote note, int width)
+    {
+        var (cause, tone) = note.Kind switch
+        {
+            RequestNoteKind.Refused =>
+                (ToneText.Of(Tone.Failed, $"{ThemeMarks.Failed} {note.Cause}"), Tone.Text),
+            RequestNoteKind.Misspelt => (ToneText.Of(Tone.Changing, note.Cause), Tone.Text),
+            _ => (ToneText.Of(Tone.Dim, note.Cause), Tone.Dim),
+        };
+        var whole = new TextLine().Add(cause).Add(tone, $"; {note.Remedy}").Finish();
+        var remedy = ToneText.Of(tone, $"  {note.Remedy}");
+        return whole.Columns <= width
+            ? [whole]
+            : [.. cause.Wrap(width, fitter.Wrap), .. remedy.Wrap(width, fitter.Wrap)];
+    }
+
+    private IEnumerable<ToneText> WriteNotes(ClusterView view, RequestNoteKind kind, int width) =>
+        FindNotes(view, kind).Take(NotesMax).SelectMany(note => WriteNote(note, width));
+
     private IEnumerable<ToneText> WriteLaunchReasons(ClusterView view, int width) =>
-        (view.OfferReport?.Warnings ?? []).SelectMany(note => new TextLine()
+        (view.OfferReport?.Warnings ?? [])
+        .Where(note => note.Advice is "" || !HasMisspeltAnswer(view, note.FrameworkId))
+        .SelectMany(note => new TextLine()
             .Add(Tone.Changing, note.Text)
             .Add(Tone.Text, note.Advice is "" ? "" : $"; {note.Advice}")
             .Finish()
             .Wrap(width, fitter.Wrap));
+
+    /// <summary>A misspelt name comes first, since it may cause all the other warnings. A name of
+    /// a newer Mesos comes last, and gives way to stories.</summary>
+    private IEnumerable<ToneText> WriteAll(ClusterView view, int width)
+    {
+        var misspelt =
+            ShowsMisspeltFirst(view) ? [] : WriteNotes(view, RequestNoteKind.Misspelt, width);
+        var unknown =
+            view.StoriesByLastAction is [] ? WriteNotes(view, RequestNoteKind.Unknown, width) : [];
+        return misspelt.Concat(WriteWarnings(view, width)).Concat(unknown);
+    }
 
     /// <summary>Writes the warnings: why frameworks launch nothing, their worst lint finding and
     /// their overdue calls.</summary>
@@ -77,7 +160,9 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
             }
 
             // Show the advice for the longest overdue call, which usually helps most.
-            if (wait == waits[0])
+            var misleads = wait.Kind == WaitKind.AnswerOffers
+                && HasMisspeltAnswer(view, wait.FrameworkId.Value);
+            if (wait == waits[0] && !misleads)
             {
                 foreach (var line in fitter.Wrap(WaitWords.Advise(wait, view.Now), width - 2))
                 {
