@@ -56,9 +56,10 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         }
 
         _fitter = new PanelLines(size.Width, wrap).WithNamesOf(view);
-        var failures = WriteFailures(Math.Clamp(size.Height - NewsRowsMin, 1, FailureRowsMax));
-        var room = size with { Height = size.Height - failures.Count };
-        List<ToneText> lines = room.Height > 0 ? [.. failures, .. WriteNews(view, room)] : failures;
+        var top = WriteFailures(Math.Clamp(size.Height - NewsRowsMin, 1, FailureRowsMax));
+        top.AddRange(Warnings.FitRefusals(view, size with { Height = size.Height - top.Count }));
+        var room = size with { Height = size.Height - top.Count };
+        List<ToneText> lines = room.Height > 0 ? [.. top, .. WriteNews(view, room)] : top;
         if (HasRoomForMessages(view))
         {
             AddMessages(lines, view, size.Height - lines.Count);
