@@ -128,7 +128,7 @@ internal sealed record StartFacts(int? ExitCode, TimeSpan Waited, IReadOnlyList<
     /// <inheritdoc cref="SchedulerWatch.MayCrashAtStarting"/>
     public bool MayCrashAtStarting { get; init; }
 
-    /// <inheritdoc cref="RefusalLog.Last"/>
+    /// <summary>Why the mock has last refused a client; null if it has refused none.</summary>
     public string? Refusal { get; init; }
 
     /// <summary>Names the proxy variable that the user's own <c>no_proxy</c> leaves in force; null

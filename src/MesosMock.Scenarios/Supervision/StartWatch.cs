@@ -1,4 +1,5 @@
 using MesosMock.Server.Common;
+using MesosMock.Server.Monitoring;
 
 namespace MesosMock.Scenarios.Supervision;
 
@@ -19,6 +20,9 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
 
     /// <summary>Knows why the mock has refused a client; null if its log says so.</summary>
     public RefusalLog? Refusals { get; set; }
+
+    /// <summary>Knows the mistakes in requests; null until the server runs.</summary>
+    public RequestNotes? Requests { get; set; }
 
     /// <inheritdoc cref="StartFacts.Diversion"/>
     public ProxyWarning? Diversion { get; set; }
@@ -80,7 +84,7 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
             HasSubscribed = _hasSubscribed,
             MayBeHeldUp = _mayBeHeldUp,
             MayCrashAtStarting = _mayCrashAtStarting,
-            Refusal = Refusals?.Last,
+            Refusal = Refusals?.Last ?? Requests?.LikelyCause,
             Diversion = Diversion,
         };
         return StartTrouble.Find(plan, facts);

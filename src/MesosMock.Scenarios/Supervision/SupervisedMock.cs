@@ -38,6 +38,7 @@ internal sealed class SupervisedMock : IAsyncDisposable
         var mock = new SupervisedMock(options, server, supervisor);
         try
         {
+            supervisor.StartWatch?.Requests = server.Notes;
             supervisor.Attach(mock.CreateSettings, server.Tick, server.FindMoment);
             await supervisor.BeginAsync(cancellationToken).ConfigureAwait(false);
 

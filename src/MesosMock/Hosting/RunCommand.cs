@@ -259,6 +259,7 @@ internal static class RunCommand
             lines.Add(SafeText.Of($"{severity} {finding.Rule}: {finding.Message}"));
         }
 
+        lines.AddRange(clusters.Current.Server.Notes.Summarize().Select(text => $"hint: {text}"));
         var summary = RunSummary.Describe(uptime, clusters.Summary);
         if (keeper.Results.Lint is { Findings.Count: > 0 } lint)
         {

@@ -36,6 +36,29 @@ public sealed class FrameworkStartTests : IDisposable
     private string Printed => $"--cwd {_folder.Path} --env 'MASTER={{address}}' "
         + "--env 'PORT={free_port}' --env DB -- sh fw.sh --password '***'";
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_report_gives_a_refused_request_as_the_likely_cause()
+    {
+        var (code, output, _) = await MockProcess.RunAsync(
+            "scenario", "run", _folder.PathOf("a.toml"), "--",
+            MockProgram.Path, "ctl", "--url", "https://{address}", "state");
+
+        Assert.Equal(3, code);
+        Assert.Contains("likely cause: a client began TLS", output);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_run_in_which_nobody_subscribed_ends_with_the_refusal_and_exit_code_0()
+    {
+        await using var mock = await MockProcess.StartAsync("--fail-on", "warning");
+        await Http.RawConnection.AskAsync(mock.Port, "GET", "/api/v1/scheduler", "", "X: y");
+
+        var (code, output, errors) = await mock.StopAsync("TERM");
+
+        Assert.Equal(0, code);
+        Assert.Contains("hint: a request refused with 405", output + errors);
+    }
+
     [LinuxTheory(Linux.Processes)]
     [InlineData("grade --output DIR --junit DIR/r.xml --html DIR/r.html --json-file DIR/r.json")]
     [InlineData(
