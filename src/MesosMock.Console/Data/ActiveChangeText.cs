@@ -44,11 +44,6 @@ internal static class ActiveChangeText
     public static string NoteOf(ActiveChange item, ClusterView? view) =>
         $"{item.Note}  {TimeLeft(item.Until, view?.Now ?? default)}".Trim();
 
-    /// <summary>Such as <c>back in 0:52</c>; empty if the agent does not return by itself.
-    /// </summary>
-    public static string ReturnOf(AgentView agent, Instant now) =>
-        agent.ReturnsAt is { } time ? $"back in {SpanText.Countdown(time - now)}" : "";
-
     private static string TimeLeft(Instant? until, Instant now) =>
         until is { } end ? $"{SpanText.Countdown(end - now)} left" : "";
 

@@ -71,11 +71,15 @@ internal sealed class AgentHistory
     public static void WriteTasks(AgentView agent, TextLine line)
     {
         const int OverflowWidth = 5;
-        var count = agent.Tasks.Count;
+        var tasks = agent.IsOutOfContact && agent.Tasks.Count == 0
+            ? agent.UnknownTasks
+            : agent.Tasks;
+        var count = tasks.Count;
         var room = count > line.Room ? line.Room - OverflowWidth : count;
-        for (var i = 0; i < room; i++)
+        foreach (var task in tasks.Take(room))
         {
-            WriteCell(TaskStateText.ToneOf(agent.Tasks[i].State), line);
+            var isUnconfirmed = UnconfirmedTasks.Has(task, agent);
+            WriteCell(isUnconfirmed ? Tone.Unreachable : TaskStateText.ToneOf(task.State), line);
         }
 
         if (count > room)

@@ -10,9 +10,9 @@ internal static class Descriptions
         var state = agent.Condition == AgentCondition.Well
             ? $"registered for {SpanText.Rough(view.Now - agent.RegisteredAt)}"
             : AgentConditions.WordOf(agent.Condition);
-        if (agent.ReturnsAt is { } back)
+        if (UnconfirmedTasks.OutlookOf(agent, view) is [var outlook, ..])
         {
-            state += $", back in {SpanText.Countdown(back - view.Now)}";
+            state += $", {outlook}";
         }
 
         var region = agent.Info.Domain?.FaultDomain?.Region.Name;

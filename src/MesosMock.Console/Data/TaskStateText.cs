@@ -31,6 +31,10 @@ internal static class TaskStateText
         return IsProblem(known) ? ToneOf(known) : Tone.Text;
     }
 
+    /// <summary>The tone of the tasks of an agent that is out of contact.</summary>
+    public static Tone ToneOfUnconfirmed(AgentView? agent) =>
+        agent?.Condition == AgentCondition.Killed ? Tone.Failed : Tone.Unreachable;
+
     public static bool IsProblem(TaskState state) =>
         ToneOf(state) is Tone.Failed or Tone.Lost or Tone.Unreachable;
 
@@ -50,6 +54,19 @@ internal static class TaskStateText
     /// <summary>Writes a state. Healthy states have no symbol.</summary>
     public static void WriteState(TaskState state, TextLine line) =>
         line.In(ToneOf(state)).Add(MarkOf(state)).Add(WordOf(state));
+
+    /// <summary>Writes a task's state, and why it may not hold.</summary>
+    public static void WriteState(TaskView task, ClusterView? view, TextLine line)
+    {
+        if (view is not null && UnconfirmedTasks.Explain(task, view) is { } doubt)
+        {
+            var tone = ToneOfUnconfirmed(view.FindAgent(task.AgentId));
+            line.Add(tone, $"{ThemeMarks.Unreachable} {doubt}");
+            return;
+        }
+
+        WriteState(task.State, line);
+    }
 
     /// <summary>Writes a state with padding, so that words in a column are aligned.</summary>
     public static void WriteAligned(TaskState state, TextLine line, bool isUnhealthy = false)

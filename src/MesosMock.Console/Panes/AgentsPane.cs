@@ -141,11 +141,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
                     line.Add(", ").Add(TextTypes.WordOf(row.Status));
                 }
 
-                if (row.ReturnsAt is { } back && View is { } view && back > view.Now)
-                {
-                    line.Add(Tone.Dim, "  back in ").In(Tone.Text).AddTime(back - view.Now);
-                }
-
+                WriteOutlook(row, line);
                 _faults.WriteNames(row, line);
                 return true;
             case 1:
@@ -205,6 +201,23 @@ internal sealed class AgentsPane : TablePane<AgentView>
         _faults.WriteMark(agent, line);
     }
 
+    private void WriteOutlook(AgentView agent, TextLine line)
+    {
+        if (View is not { } view)
+        {
+            return;
+        }
+
+        if (agent.ReturnsAt is { } back && back > view.Now)
+        {
+            line.Add(Tone.Dim, "  back in ").In(Tone.Text).AddTime(back - view.Now);
+        }
+        else if (UnconfirmedTasks.OutlookOf(agent, view) is [var outlook, ..])
+        {
+            line.Add(Tone.Text, $"  {outlook}");
+        }
+    }
+
     private static int CountTasks(AgentView agent) => agent.Tasks.Count + agent.UnknownTaskCount;
 
     private void WriteCounts(AgentView agent, TextLine line)
@@ -238,8 +251,8 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
 
         line.Add(Tone.Dim, "task  ").Add(Tone.Text, task.Label.Text).Add(' ');
-        TaskStateText.WriteState(task.State, line);
-        if (agent.UnknownTasks.Contains(task))
+        TaskStateText.WriteState(task, View, line);
+        if (agent.UnknownTasks.Contains(task) && !UnconfirmedTasks.Has(task, agent))
         {
             line.Add(Tone.Dim, $", {TaskStateText.UnknownToMaster}");
         }

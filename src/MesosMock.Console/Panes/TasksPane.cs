@@ -41,6 +41,8 @@ internal sealed class TasksPane : TablePane<TaskView>
             },
             new("STATE", 18, WriteStateAndMarks)
             {
+                WriteShown = WriteShownState,
+                SearchesShown = true,
                 Compare = (left, right) => (int)left.State - (int)right.State, // CompareTo boxes
             },
             new("FRAMEWORK", 16, (task, line) => line.Add(NameOf(task.FrameworkId)))
@@ -186,6 +188,11 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     protected override Tone ProblemToneOf(TaskView row)
     {
+        if (FindUnconfirmedTone(row) is { } tone)
+        {
+            return tone;
+        }
+
         if (IsUnknown(row))
         {
             return Tone.Dim;
@@ -283,6 +290,26 @@ internal sealed class TasksPane : TablePane<TaskView>
         View?.FindAgent(task.AgentId) is { } agent ? AgentFacts.PairsOf(agent) : [];
 
     private bool IsUnknown(TaskView task) => View is { } view && view.IsUnknown(task);
+
+    /// <returns>Null unless the task is unconfirmed.</returns>
+    private Tone? FindUnconfirmedTone(TaskView task) =>
+        View?.FindAgent(task.AgentId) is { } agent && UnconfirmedTasks.Has(task, agent)
+            ? TaskStateText.ToneOfUnconfirmed(agent)
+            : null;
+
+    /// <summary>Files have the state that the master lists.</summary>
+    private void WriteShownState(TaskView task, TextLine line)
+    {
+        if (FindUnconfirmedTone(task) is not { } tone)
+        {
+            WriteStateAndMarks(task, line);
+            return;
+        }
+
+        line.Add(tone, $"{ThemeMarks.Unreachable} {UnconfirmedTasks.Word}");
+        _findings.WriteMark(task, View, line);
+        _faults.WriteMark(task, line);
+    }
 
     private void WriteStateAndMarks(TaskView task, TextLine line)
     {
@@ -385,13 +412,13 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     private void WriteSummary(TaskView task, TextLine line)
     {
-        TaskStateText.WriteState(task.State, line);
+        TaskStateText.WriteState(task, View, line);
         if (TaskStateText.IsUnhealthy(task))
         {
             line.Add(Tone.Failed, " unhealthy");
         }
 
-        if (IsUnknown(task))
+        if (IsUnknown(task) && FindUnconfirmedTone(task) is null)
         {
             line.Add(Tone.Dim, $", {TaskStateText.UnknownToMaster}");
         }

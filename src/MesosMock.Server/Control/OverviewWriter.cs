@@ -113,9 +113,6 @@ internal sealed class OverviewWriter(
     /// <summary>Shortens a text, since frameworks choose names of any length.</summary>
     private static string Clip(string text) => TextLengths.Clip(text, CharactersMax);
 
-    private static int CountRunning(FrameworkView framework) =>
-        framework.Tasks.Count(task => task.State == TaskState.Running);
-
     /// <summary>Without PARTITION_AWARE, unreachable tasks are TASK_LOST, and count as
     /// ended.</summary>
     private static int CountUnreachable(FrameworkView framework) =>
@@ -140,10 +137,12 @@ internal sealed class OverviewWriter(
         json.WriteNumber("connected"u8, view.Frameworks.Count(framework => framework.IsConnected));
         json.WriteNumber("offers"u8, view.Frameworks.Sum(framework => framework.Offers.Count));
         json.WriteNumber("living"u8, view.Frameworks.Sum(framework => framework.LivingTasks));
-        json.WriteNumber("running"u8, view.Frameworks.Sum(CountRunning));
+        json.WriteNumber("running"u8, view.Frameworks.Sum(framework => framework.RunningTasks));
         json.WriteNumber("unreachable"u8, view.Frameworks.Sum(CountUnreachable));
         json.WriteNumber("unknown"u8, view.UnknownTaskCount);
-        json.WriteNumber("unconfirmed"u8, CountUnconfirmed());
+        var (confirmed, unconfirmed) = UnconfirmedTasks.Count(view);
+        json.WriteNumber("confirmed"u8, confirmed);
+        json.WriteNumber("unconfirmed"u8, unconfirmed);
         json.WriteNumber("waits"u8, view.WaitCount);
         json.WriteNumber("faults_fired"u8, view.Faults.Sum(fault => fault.Fired));
         json.WriteStartObject("ends"u8);
@@ -158,11 +157,6 @@ internal sealed class OverviewWriter(
         json.WriteEndObject();
         json.WriteEndObject();
     }
-
-    /// <summary>The tasks on killed agents that the master still lists as running.</summary>
-    private int CountUnconfirmed() => view.AllAgents
-        .Where(agent => agent.Condition == AgentCondition.Killed)
-        .Sum(agent => agent.Tasks.Count(task => task.State == TaskState.Running));
 
     /// <summary>Lists agents in order. If there are too many, unreachable agents come
     /// first.</summary>
@@ -290,7 +284,12 @@ internal sealed class OverviewWriter(
             _ => "registered",
         };
         json.WriteString("state"u8, state);
-        json.WriteString("state_word"u8, AgentConditions.WordOf(state));
+
+        // A new master lists a dead agent like one that is about to reregister.
+        var isLost = agent is { Status: AgentStatus.Awaited, IsOutOfContact: true };
+        var word = isLost ? AgentConditions.WordOf(agent.Condition) : AgentConditions.WordOf(state);
+        json.WriteString("state_word"u8, word);
+        json.WriteString("outlook"u8, UnconfirmedTasks.OutlookOf(agent, view).FirstOrDefault());
         json.WriteNumber("cpus"u8, agent.Total.Cpus);
         json.WriteNumber("used_cpus"u8, agent.Used.Cpus);
         var unreachable = view.FindUnreachableTasks(agent.Id);
@@ -299,7 +298,8 @@ internal sealed class OverviewWriter(
         WriteList("tasks", shown, total, task =>
         {
             Write(task);
-            json.WriteBoolean("unknown"u8, agent.UnknownTasks.Contains(task));
+            var isUnknown = !agent.IsOutOfContact && agent.UnknownTasks.Contains(task);
+            json.WriteBoolean("unknown"u8, isUnknown);
         });
     }
 
@@ -310,8 +310,7 @@ internal sealed class OverviewWriter(
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
         json.WriteBoolean("twice"u8, Copies.Contains((task.FrameworkId, task.Id)));
-        json.WriteBoolean(
-            "unconfirmed"u8, AgentConditions.IsUnconfirmed(task, view.FindAgent(task.AgentId)));
+        json.WriteBoolean("unconfirmed"u8, UnconfirmedTasks.Has(task, view));
     }
 
     private void Write(ActionStory story)

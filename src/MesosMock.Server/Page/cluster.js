@@ -90,7 +90,7 @@ function tilesOf({ counts, frameworks, active }) {
   return [
     tile("agents up", counts.agents_well, `of ${number(counts.agents)}`, toneIfAny(away, "bad")),
     tile("frameworks", counts.connected, frameworksNote, toneIfAny(absent, "bad")),
-    tile("tasks running", counts.running + counts.unknown - counts.unconfirmed, tasksNoteOf(counts),
+    tile("tasks running", counts.confirmed, tasksNoteOf(counts),
       toneIfAny(counts.unreachable + counts.unknown + counts.unconfirmed, "warn")),
     tile("tasks ended", sum(ends), `${number(broken)} failed or lost`),
     tile("waiting", counts.waits, "for the framework", toneIfAny(counts.waits, "warn")),
@@ -136,8 +136,9 @@ function agentCard() {
   const load = element("i");
   const cells = element("div", "cells");
   const more = element("p", "hint");
+  const outlook = element("p", "hint");
   const top = element("div", "top", button, badge);
-  const node = element("li", "", top, host, element("div", "load", load), cells, more);
+  const node = element("li", "", top, host, element("div", "load", load), cells, more, outlook);
 
   // Cells are a picture and a short cut for the mouse. The list of tasks serves the keyboard.
   cells.setAttribute("role", "img");
@@ -153,6 +154,8 @@ function agentCard() {
     cells.setAttribute("aria-label", counted(total, "task"));
     showList(cells, items, keyOf, taskCell);
     setText(more, items.length < total ? `${items.length} of ${number(total)} tasks` : "");
+    outlook.hidden = !agent.outlook;
+    setText(outlook, agent.outlook);
   }];
 }
 
@@ -186,7 +189,7 @@ function taskRow() {
   return [node, task => {
     pick(task, task.label);
     button.title = `Select task ${task.id}`;
-    if (task.unknown) {
+    if (task.unknown && !task.unconfirmed) {
       setBadge(badge, "over", "unknown to the master");
     } else {
       setBadge(badge, ...lookOf(task, wordOf(task.state)));

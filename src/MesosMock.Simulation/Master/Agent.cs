@@ -303,7 +303,11 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>The state of the agent's <c>mesos-agent</c> process; null unless the agent is a
     /// stand-in.</summary>
-    public StandInState? StandIn { get; set; }
+    public StandInState? StandIn
+    {
+        get;
+        set => Set(ref field, value);
+    }
 
     /// <summary>Whether only its stand-in <c>mesos-agent</c> process can bring the agent back, and
     /// no action or fault can.</summary>
@@ -321,6 +325,20 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     /// <summary>Whether messages between the agent and the master arrive.</summary>
     public bool IsReachable => IsConnected && !IsPartitioned;
+
+    /// <summary>Whether the agent is dead or cut off, whether or not the master has noticed. An
+    /// agent that is on its way to a new master is neither.</summary>
+    public bool IsOutOfContact => Status switch
+    {
+        AgentStatus.Registered => Outage is not null,
+        AgentStatus.Awaited => Outage is not null || IsReplaced || AwaitsStandIn,
+        _ => IsPresent,
+    };
+
+    /// <summary>When the master's timeout for a registered agent runs out; null if none runs.
+    /// </summary>
+    public Instant? TimesOutAt =>
+        Outage?.Detection is { IsWaiting: true } timer ? timer.Due : null;
 
     /// <summary>Whether the agent is registered or may still re-register under its id.</summary>
     public bool IsPresent => Status is not (AgentStatus.Gone or AgentStatus.Removed);

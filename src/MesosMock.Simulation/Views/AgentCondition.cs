@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Views;
 
 /// <summary>An agent's actual condition, the worst last. The master knows less: it sees both a
@@ -53,13 +51,6 @@ internal static class AgentConditions
         { IsDeactivated: true } => AgentCondition.Deactivated,
         _ => null,
     };
-
-    /// <summary>Whether a task's state is only the last one that its killed agent has reported.
-    /// </summary>
-    public static bool IsUnconfirmed(TaskView task, AgentView? agent) =>
-        agent is { Condition: AgentCondition.Killed }
-        && task.State is TaskState.Staging or TaskState.Starting or TaskState.Running
-            or TaskState.Killing;
 
     public static string WordOf(AgentCondition condition) => WordOf(TextTypes.WordOf(condition));
 

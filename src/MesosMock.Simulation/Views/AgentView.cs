@@ -19,6 +19,8 @@ public sealed partial class AgentView : HolderView
     internal AgentView(Agent agent)
     {
         _outage = agent.Outage?.Kind;
+        IsOutOfContact = agent.IsOutOfContact;
+        TimesOutAt = agent.TimesOutAt;
         IsReplaced = agent.IsReplaced;
         EarlierOutage = agent.Outage?.Earlier?.Kind;
         EarlierOutageEndsAt = agent.Outage?.Earlier?.Return?.Due;
@@ -48,13 +50,12 @@ public sealed partial class AgentView : HolderView
         Offers = ViewList<OfferView>.Of(agent.Offers, static offer => offer.View);
         InverseOffers = ViewList<InverseOfferView>.Of(
             agent.InverseOffers, static offer => offer.View);
-        if (agent.IsRegistered || !agent.IsPresent || _outage == AgentOutageKind.Killed)
+        if (agent.IsRegistered || !agent.IsPresent)
         {
             return;
         }
 
-        var unknown = agent.Tasks.Where(
-            static task => task is { Place: TaskPlace.Completed, Stage: not TaskStage.Ended });
+        var unknown = agent.Tasks.Where(IsUnknownToMaster);
         UnknownTaskCount = unknown.Count();
         if (UnknownTaskCount > 0 && agent.Index < ListingAgentsMax)
         {
@@ -62,13 +63,23 @@ public sealed partial class AgentView : HolderView
         }
     }
 
-    /// <summary>How many of the agent's tasks still run although no master knows them, as after a
-    /// failover.</summary>
+    /// <summary>How many of the agent's tasks no master knows, as after a failover. They still run,
+    /// unless the agent <see cref="IsOutOfContact"/>.</summary>
     internal int UnknownTaskCount { get; }
 
-    /// <summary>The first few of the agent's running tasks that no master knows, as a master last
-    /// saw them.</summary>
+    /// <summary>The first few of those tasks, as a master last saw them.</summary>
     internal ViewList<TaskView> UnknownTasks { get; }
+
+    /// <inheritdoc cref="Agent.IsOutOfContact"/>
+    /// <remarks>An older mock sends only the condition.</remarks>
+    internal bool IsOutOfContact
+    {
+        get => field || AgentConditions.IsOutage(Condition);
+        private init;
+    }
+
+    /// <inheritdoc cref="Agent.TimesOutAt"/>
+    internal Instant? TimesOutAt { get; }
 
     /// <inheritdoc cref="Agent.IsReplaced"/>
     internal bool IsReplaced { get; }
@@ -177,4 +188,22 @@ public sealed partial class AgentView : HolderView
     /// exist once, such as reservations and ports: the rest is offered to each framework in full.
     /// </summary>
     public ResourcesView Unallocated { get; }
+
+    private static bool IsUnknownToMaster(ClusterTask task)
+    {
+        if (task.Place != TaskPlace.Completed)
+        {
+            return false;
+        }
+
+        // Nobody has heard of the end of a task whose host went down while a new master waits.
+        var agent = task.Agent;
+        var wasLive = Steadiness.IsLive(task);
+        if (task.Stage == TaskStage.Ended)
+        {
+            return wasLive && agent is { Status: AgentStatus.Awaited, IsOutOfContact: true };
+        }
+
+        return wasLive || agent.Outage?.Kind != AgentOutageKind.Killed;
+    }
 }

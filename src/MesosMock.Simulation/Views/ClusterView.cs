@@ -73,7 +73,11 @@ public sealed partial class ClusterView
         UnrecoveredFrameworks = ViewList<FrameworkView>.Of(
             simulator.FrameworkTable.Unrecovered, static framework => framework.View);
         Breaks = simulator.Breakpoints.View;
+        GivesUpAt = simulator.Masters.GivesUpAt;
     }
+
+    /// <inheritdoc cref="LeaderElection.GivesUpAt"/>
+    internal Instant? GivesUpAt { get; }
 
     /// <summary>The times in which the tested framework stood still.</summary>
     internal IReadOnlyList<DebuggerStop> DebuggerStops { get; }
@@ -98,8 +102,11 @@ public sealed partial class ClusterView
 
     private HashSet<TaskView> UnknownTaskSet => field ??= [.. UnknownTasks];
 
-    /// <summary>How many tasks still run although no master knows them.</summary>
-    internal int UnknownTaskCount => AgentsWithUnknownTasks.Sum(agent => agent.UnknownTaskCount);
+    /// <summary>How many tasks still run on agents in contact, although no master knows them.
+    /// </summary>
+    internal int UnknownTaskCount => AgentsWithUnknownTasks
+        .Where(agent => !agent.IsOutOfContact)
+        .Sum(agent => agent.UnknownTaskCount);
 
     /// <summary>The agents that a console lists: all but the removed ones.</summary>
     internal IReadOnlyList<AgentView> ListedAgents =>

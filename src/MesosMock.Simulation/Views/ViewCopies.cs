@@ -58,6 +58,7 @@ public sealed partial class ClusterView
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
         NextUndo = codec.PartOrNull(source?.NextUndo, CopyNextUndo);
         RequestNotes = codec.List(source?.RequestNotes, TrafficCopies.CopyRequestNote);
+        GivesUpAt = codec.NumberOrNull(source?.GivesUpAt);
     }
 
     /// <summary>Where the released format has the played scenario without a process.</summary>
@@ -141,6 +142,8 @@ public sealed partial class AgentView
         EarlierOutage = codec.NumberOrNull(source?.EarlierOutage);
         EarlierOutageEndsAt = codec.NumberOrNull(source?.EarlierOutageEndsAt);
         ComingCondition = codec.NumberOrNull(source?.ComingCondition);
+        IsOutOfContact = codec.Flag(source?.IsOutOfContact);
+        TimesOutAt = codec.NumberOrNull(source?.TimesOutAt);
     }
 }
 

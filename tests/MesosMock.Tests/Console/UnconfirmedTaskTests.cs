@@ -1,6 +1,8 @@
+using System.Text.RegularExpressions;
+
 namespace MesosMock.Tests.Console;
 
-/// <summary>The tasks of a killed agent until the master marks it unreachable.</summary>
+/// <summary>The tasks of a lost agent until the master marks it unreachable.</summary>
 public sealed class UnconfirmedTaskTests
 {
     private const string Kill = "agents kill agent(S1) --detect 43s";
@@ -47,7 +49,62 @@ public sealed class UnconfirmedTaskTests
 
         var screen = console.Wait(0).Screen;
         Assert.Contains("the master has no contact with S1; S1 returns in 0:15", screen);
-        Assert.DoesNotMatch("unreachable|unconfirmed", screen);
+        Assert.Contains("back in 0:15", screen);
+        Assert.DoesNotContain("unreachable", screen);
+    }
+
+    [Theory]
+    [InlineData(2, 120, "marked unreachable in 0:41")]
+    [InlineData(5, 120, "unreachable in 0:41")]
+    [InlineData(6, 110, "noticed in 0:41")]
+    [InlineData(5, 80, "timeout 0:41")]
+    public void A_card_has_words_for_its_width(int agents, int width, string words) =>
+        Assert.Matches($"[║╚] ?{words}", new BoardConsole(new(agents), width).Act(Kill).Screen);
+
+    [Theory]
+    [InlineData(Kill)]
+    [InlineData("agents partition agent(S1) --detect 43s")]
+    public void The_countdown_hides_no_task_that_the_card_has_shown(string action)
+    {
+        for (var tasks = 1; tasks <= 8; tasks++)
+        {
+            var console = new BoardConsole(new(agents: 2, tasksEach: tasks));
+            var before = Regex.Count(console.Screen, @"● web-1\.");
+
+            var screen = console.Act(action).Screen;
+
+            Assert.Matches("[║╚╎└] ?(marked )?unreachable in 0:41", screen);
+            var shown = Regex.Count(screen, @"\? web-1\.");
+            Assert.True(shown == tasks || before < tasks, screen);
+        }
+    }
+
+    [Fact]
+    public void The_card_gives_no_time_before_a_new_master_leads()
+    {
+        var console = new BoardConsole(new(agents: 2)).Act("master failover --gap 20s");
+
+        Assert.Contains("not noticed until a master leads", console.Act(Kill).Screen);
+        Assert.Matches("║ marked unreachable in 9:5", console.Wait(20).Screen);
+    }
+
+    [Fact]
+    public void The_countdown_ends_when_the_master_notices()
+    {
+        var console = new BoardConsole(new(agents: 2)).Act(Kill).Wait(40);
+        Assert.Contains("║ marked unreachable in 0:01", console.Screen);
+
+        Assert.DoesNotMatch("unreachable in|unconfirmed|time unknown", console.Wait(2).Screen);
+    }
+
+    [Fact]
+    public void The_verdicts_do_not_say_that_no_task_is_hit()
+    {
+        var console = new PlayedConsole();
+        console.Run.Act("agents kill agent(S1) --detect 20s", 5);
+
+        Assert.Matches("kill agent S1.* unknown ", console.Wait(0).Press("W").Screen);
+        Assert.Matches("kill agent S1.*  1 ", console.Wait(20).Screen);
     }
 
     [Fact]

@@ -109,6 +109,18 @@ public sealed class StandInAgentTests
         Assert.Contains("a real master without a domain ignores", Assert.Single(_cluster.Warnings));
     }
 
+    [Fact]
+    public void An_agent_that_is_stopped_during_a_failover_is_out_of_contact()
+    {
+        Start(Address, new());
+        _cluster.Act("master failover");
+        Assert.False(Agents[0].View.IsOutOfContact);
+
+        _cluster.Apply(new Command.SignalAgent(Address, AgentSignal.Pause));
+
+        Assert.True(Agents[0].View.IsOutOfContact);
+    }
+
     private CallReply Start(AgentEndPoint address, AgentGroupOptions group, string? id = null)
     {
         group = group with { Hostname = "localhost" };

@@ -86,8 +86,15 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
         .. new StoryKeys(context, () => SelectedEntry).Create(),
     ];
 
-    private static string CountTasks(StoryEntry entry) =>
-        entry.Parts is [] ? "" : $"{entry.Parts.Sum(story => story.TasksHit):N0}";
+    /// <summary>The tasks of a lost agent count only when the master has noticed.</summary>
+    private string CountTasks(StoryEntry entry) => entry.Parts switch
+    {
+        [] => "",
+        [{ TasksHit: 0, Verdict: Verdict.Open }]
+            when context.View is { } view && UnconfirmedTasks.Count(view).Unconfirmed > 0 =>
+            "unknown",
+        _ => $"{entry.Parts.Sum(story => story.TasksHit):N0}",
+    };
 
     /// <summary>A check has the time of its slowest recovery, once there is one for each hit.
     /// </summary>

@@ -51,6 +51,11 @@ internal static class TaskDescription
     private static string StateOf(TaskView task, ClusterView view)
     {
         var state = TaskStateText.WordOf(task.State);
+        if (UnconfirmedTasks.Explain(task, view) is { } doubt)
+        {
+            return $"last {state}, {doubt}";
+        }
+
         if (view.IsUnknown(task))
         {
             return $"{state}, {TaskStateText.UnknownToMaster} until its agent reregisters";

@@ -30,15 +30,10 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
             picture.Put(inner.X, bottom, inner.Width, text, RowLook.Alarm);
         }
 
-        var back = agent.MayHaveOffers ? "" : ActiveChangeText.ReturnOf(agent.View, view.Now);
-        if (back.Length > 0)
-        {
-            bottom--;
-            var tone = ActiveChangeText.ToneOf(agent.View.Condition);
-            picture.Put(inner.X, inner.Bottom - 1, inner.Width, ToneText.Of(tone, $" {back}"));
-        }
-
-        DrawTasks(agent, inner with { Y = top, Height = bottom - top }, card);
+        var choice = new TaskChoice(agent, picture.FindSelectedTask(agent), scrolls: true);
+        var area = inner with { Y = top, Height = bottom - top };
+        area.Height -= DrawOutlook(agent.View, area, card, choice.Total);
+        DrawTasks(agent, choice, area, card);
         if (agent.MayHaveOffers)
         {
             var offers = BoardTarget.Of(agent, BoardKind.Offers);
@@ -47,10 +42,34 @@ internal sealed class AgentCards(BoardPicture picture, ClusterView view)
         }
     }
 
-    private void DrawTasks(BoardAgent agent, Rectangle area, Rectangle card)
+    /// <summary>Says when the master will notice an outage, or when the agent returns. The words go
+    /// into the frame if their row would hide the last task.</summary>
+    /// <returns>The number of rows taken from the area of the tasks.</returns>
+    private int DrawOutlook(AgentView agent, Rectangle area, Rectangle card, int tasks)
+    {
+        if (UnconfirmedTasks.OutlookOf(agent, view) is not [.., var shortest] wordings)
+        {
+            return 0;
+        }
+
+        var words = wordings.FirstOrDefault(text => text.Length <= area.Width, shortest);
+        words = words.Length < area.Width ? $" {words}" : words;
+        var tone = ActiveChangeText.ToneOf(agent.Condition);
+        if (tasks == area.Height)
+        {
+            words = words.Length < area.Width ? $"{words} " : words;
+            picture.Put(area.X, card.Bottom - 1, tone, words);
+            return 0;
+        }
+
+        var look = tone == Tone.Failed ? RowLook.Alarm : RowLook.Normal;
+        picture.Put(area.X, area.Bottom - 1, area.Width, ToneText.Of(tone, words), look);
+        return 1;
+    }
+
+    private void DrawTasks(BoardAgent agent, TaskChoice choice, Rectangle area, Rectangle card)
     {
         var condition = agent.View.Condition;
-        var choice = new TaskChoice(agent, picture.FindSelectedTask(agent), scrolls: true);
         var shown = choice.Take(area.Height);
         var rows = new CardTaskRows(picture, view, shown, area.Width);
         foreach (var (place, task) in shown.Index())

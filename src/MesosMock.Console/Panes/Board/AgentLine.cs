@@ -137,10 +137,8 @@ internal sealed class AgentLine(
     {
         var sign = ActiveChangeText.SignOf(Condition);
         var word = AgentConditions.WordOf(Condition);
-        var back = ActiveChangeText.ReturnOf(agent.View, view.Now);
-        string[] texts = back.Length == 0
-            ? [$"{sign} {word}"]
-            : [$"{sign} {word}, {back}", $"{sign} {word}"];
+        var outlooks = UnconfirmedTasks.OutlookOf(agent.View, view);
+        string[] texts = [.. outlooks.Select(one => $"{sign} {word}, {one}"), $"{sign} {word}"];
         return Array.Find(texts, text => text.Length <= room) ?? sign;
     }
 

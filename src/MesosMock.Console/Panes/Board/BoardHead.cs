@@ -15,10 +15,6 @@ internal sealed class BoardHead(ConsoleSources sources)
     // The rows follow the most frameworks so far, so that no agent moves when one leaves.
     private int _frameworksMax;
 
-    /// <summary>The running tasks, whether or not a master knows them.</summary>
-    public static int CountRunning(ClusterView view) =>
-        view.Frameworks.Sum(framework => framework.RunningTasks) + view.UnknownTaskCount;
-
     public void Update(ClusterView view) => _frameworksMax = Math.Max(
         _frameworksMax, view.Health is [] ? view.Frameworks.Count : view.Health.Count);
 

@@ -180,9 +180,10 @@ internal sealed class BoardPane : Pane
         else
         {
             var offers = view.Frameworks.Sum(framework => framework.Offers.Count);
-            var running = BoardHead.CountRunning(view);
+            var (running, unconfirmed) = UnconfirmedTasks.Count(view);
             line.Add(Counts.Of(_agents.PresentCount, "agent"));
             line.Add(running > 0 ? $" · {Counts.Of(running, "task")} running" : "");
+            line.Add(unconfirmed > 0 ? $" · {unconfirmed:N0} {UnconfirmedTasks.Word}" : "");
             line.Add(offers > 0 ? $" · {Counts.Of(offers, "offer")}" : "");
         }
 

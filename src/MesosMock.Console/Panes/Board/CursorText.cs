@@ -67,7 +67,11 @@ internal sealed class CursorText(ClusterView view)
         var look = TaskLook.Of(task, agent);
         _line.Add(look.Tone, look.Sign).Add(' ').Add(Tone.Title, task.Label.Text)
             .Add(Tone.Dim, $" on {agent.Name}");
-        if (view.IsUnknown(task))
+        if (UnconfirmedTasks.Explain(task, view) is { } doubt)
+        {
+            AddFact(look.NameTone, doubt);
+        }
+        else if (view.IsUnknown(task))
         {
             AddFact(Tone.Dim, TaskStateText.UnknownToMaster);
         }
@@ -108,10 +112,9 @@ internal sealed class CursorText(ClusterView view)
         }
         else
         {
-            var back = ActiveChangeText.ReturnOf(agent, view.Now);
             var word = AgentConditions.WordOf(agent.Condition);
             AddFact(ActiveChangeText.ToneOf(agent.Condition), word);
-            AddFact(Tone.Text, back);
+            AddFact(Tone.Text, UnconfirmedTasks.OutlookOf(agent, view).FirstOrDefault(""));
         }
 
         AddFact(Tone.Dim, AgentFacts.AttributesOf(agent));

@@ -245,8 +245,8 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
 
     private ToneText DescribeUnjudged() => view.FindFramework(id) switch
     {
-        { IsConnected: true } known =>
-            ToneText.Of(Tone.Dim, $"{Counts.Of(known.RunningTasks, "task")} running"),
+        { IsConnected: true } known => ToneText.Of(
+            Tone.Dim, $"{Counts.Of(UnconfirmedTasks.CountRunning(known, view), "task")} running"),
         { UnregisteredAt: null } => ToneText.Of(Tone.Failed, "not subscribed"),
         _ => ToneText.Of(Tone.Away, "removed"),
     };

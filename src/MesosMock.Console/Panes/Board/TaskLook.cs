@@ -27,14 +27,15 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
             return new(Tone.Lost, CopySign, "twice");
         }
 
-        if (agent.UnknownTasks.Contains(task))
+        if (UnconfirmedTasks.Has(task, agent))
         {
-            return new(Tone.Dim, TaskStateText.SignOf(Tone.Running), State: null);
+            var tone = TaskStateText.ToneOfUnconfirmed(agent);
+            return new(tone, ThemeMarks.Unreachable, UnconfirmedTasks.Word);
         }
 
-        if (AgentConditions.IsUnconfirmed(task, agent))
+        if (!agent.IsOutOfContact && agent.UnknownTasks.Contains(task))
         {
-            return new(Tone.Failed, ThemeMarks.Unreachable, "unconfirmed");
+            return new(Tone.Dim, TaskStateText.SignOf(Tone.Running), State: null);
         }
 
         var own = ToneOf(task);

@@ -147,7 +147,7 @@ internal sealed class Trend(FrameworkHealth first, long firstSecond)
 }
 
 /// <summary>A framework during a short time, at its worst moment.</summary>
-/// <param name="Running">The services that ran.</param>
+/// <param name="Running">The services that ran, without the unconfirmed ones.</param>
 /// <param name="Expected">The services that were expected.</param>
 /// <param name="State">Its health.</param>
 /// <param name="Failed">The tasks that failed in that time.</param>
@@ -159,7 +159,7 @@ internal sealed record TrendSample(
     {
         var finished = health.Jobs?.FinishedTasks - (before.Jobs?.FinishedTasks ?? 0);
         return new(
-            health.Running,
+            health.Running - health.Unconfirmed,
             health.Expected,
             health.State,
             Failed: Math.Max(0, health.Failures - before.Failures),

@@ -12,8 +12,8 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     /// <summary>How many of its services run.</summary>
     public int Running { get; init; }
 
-    /// <summary>How many of these are on a killed agent that the master has not yet marked
-    /// unreachable.</summary>
+    /// <summary>How many of these are on a dead or cut-off agent that the master has not yet
+    /// marked unreachable.</summary>
     public int Unconfirmed { get; init; }
 
     /// <summary>How many services the judge expects.</summary>

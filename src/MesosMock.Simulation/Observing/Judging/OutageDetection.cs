@@ -13,15 +13,17 @@ internal static class OutageDetection
         }
 
         var agent = simulator.AgentTable.All.FirstOrDefault(
-            one => one.Outage is not null && SelectorMatcher.ShortIdOf(one) == doubt.Subject);
-        if (agent is not { Outage: { } outage })
-        {
-            return null;
-        }
+            one => one.IsOutOfContact && SelectorMatcher.ShortIdOf(one) == doubt.Subject);
+        return agent is null ? null : Find(agent.View, simulator.Masters.GivesUpAt);
+    }
 
+    /// <returns>Null unless a timeout of the master runs out before the agent returns.</returns>
+    public static Instant? Find(AgentView agent, ClusterView view) => Find(agent, view.GivesUpAt);
+
+    private static Instant? Find(AgentView agent, Instant? givesUpAt)
+    {
         // A new master pings only the agents that have reregistered.
-        var ofPings = outage.Detection is { IsWaiting: true } timer ? timer.Due : (Instant?)null;
-        var at = agent.Status == AgentStatus.Awaited ? simulator.Masters.GivesUpAt : ofPings;
-        return outage.ReturnsAt <= at ? null : at;
+        var at = agent.Status == AgentStatus.Awaited ? givesUpAt : agent.TimesOutAt;
+        return agent.ReturnsAt <= at ? null : at;
     }
 }

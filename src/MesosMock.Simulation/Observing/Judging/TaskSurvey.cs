@@ -42,7 +42,7 @@ internal sealed class TaskSurvey
 
     public int Running { get; private set; }
 
-    /// <summary>How many of the running services are on a killed agent.</summary>
+    /// <summary>How many of the running services are on a dead or cut-off agent.</summary>
     public int Unconfirmed { get; private set; }
 
     public int Starting { get; private set; }
@@ -168,7 +168,7 @@ internal sealed class TaskSurvey
         if (task.State == TaskState.Running)
         {
             Running++;
-            Unconfirmed += task.Agent.Outage?.Kind == AgentOutageKind.Killed ? 1 : 0;
+            Unconfirmed += task.Agent.IsOutOfContact ? 1 : 0;
             RunningFingerprint ^= task.GetHashCode();
         }
         else if (task.State != TaskState.Killing)
