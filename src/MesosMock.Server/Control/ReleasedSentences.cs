@@ -28,6 +28,7 @@ internal static class ReleasedSentences
         var outlook = health is { IsRoutine: false, Doubt: { Kind: DoubtKind.NotDetected } doubt }
             ? $"; {JudgementText.ReasonOf(doubt)}"
             : HealthText.OutlookOf(health);
-        return HealthText.Join(count, news) + outlook;
+        var refusal = HealthText.RefusalOf(health).FirstOrDefault("");
+        return HealthText.Join(count, refusal, news) + outlook;
     }
 }

@@ -135,6 +135,8 @@ internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Fr
 
     public string Message { get; } = TextLengths.Clip(Message, TextLengthMax);
 
+    public TaskStatusReason Reason { get; init; }
+
     /// <summary>How many tasks the framework had launched before the refusal.</summary>
     public required long LaunchesBefore { get; init; }
 

@@ -96,6 +96,9 @@ internal sealed class Observers
         return _judges.Lines.Read();
     }
 
+    /// <returns>Null if the linter is off, or does not watch the framework.</returns>
+    public SeenRefusals? FindRefusals(Framework framework) => Linter?.Find(framework.Id)?.Refusals;
+
     /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
     /// </summary>
     public TimeSpan? Cut(TimeSpan? timeLeft) =>

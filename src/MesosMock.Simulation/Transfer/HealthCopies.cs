@@ -25,6 +25,21 @@ internal static class HealthCopies
         IsRoutine = codec.Flag(source?.IsRoutine),
         Unconfirmed = codec.Number(source?.Unconfirmed),
         DetectedAt = codec.NumberOrNull(source?.DetectedAt),
+        Refusal = codec.PartOrNull(source?.Refusal, CopyRefusal),
+        HasNeverCalled = codec.Flag(source?.HasNeverCalled),
+    };
+
+    public static FrameworkRefusal CopyRefusal(ViewCodec codec, FrameworkRefusal? source) => new(
+        new(codec.Name(source?.Framework.Value)),
+        codec.Number(source?.At),
+        codec.Text(source?.Brief))
+    {
+        Count = codec.Number(source?.Count),
+        IsOfLaunches = codec.Flag(source?.IsOfLaunches),
+        Cause = codec.Text(source?.Cause),
+        Remedy = codec.Text(source?.Remedy),
+        MayAnswerOffers = codec.Flag(source?.MayAnswerOffers),
+        MayAcknowledge = codec.Flag(source?.MayAcknowledge),
     };
 
     private static TaskCopy CopyTask(ViewCodec codec, TaskCopy? source) => new(

@@ -74,7 +74,13 @@ public sealed partial class ClusterView
             simulator.FrameworkTable.Unrecovered, static framework => framework.View);
         Breaks = simulator.Breakpoints.View;
         GivesUpAt = simulator.Masters.GivesUpAt;
+        Refusals = [.. simulator.FrameworkTable.Known.SelectMany(
+            framework => simulator.Observers.FindRefusals(framework)?.Latest ?? [])];
     }
+
+    /// <summary>The last refused call and launch of each framework, also if it works by now.
+    /// </summary>
+    internal IReadOnlyList<FrameworkRefusal> Refusals { get; }
 
     /// <inheritdoc cref="LeaderElection.GivesUpAt"/>
     internal Instant? GivesUpAt { get; }
@@ -367,7 +373,9 @@ public sealed partial class ClusterView
     /// <summary>What a task waits for its framework to do, however short the wait is.</summary>
     /// <returns>The wait; null if there is none.</returns>
     public FrameworkWait? FindWait(FrameworkId frameworkId, TaskId taskId) => Unacknowledged
-        .FirstOrDefault(wait => wait.TaskId == taskId && wait.FrameworkId == frameworkId);
+        .Where(wait => wait.TaskId == taskId && wait.FrameworkId == frameworkId)
+        .Select(WithRefusal)
+        .FirstOrDefault();
 
     /// <summary>Whether the cluster has waited longer than usual for a framework, so that users
     /// should know.</summary>
@@ -383,6 +391,10 @@ public sealed partial class ClusterView
     /// <returns>Null without <see cref="Tested"/>.</returns>
     internal Expectation? FindExpectation() =>
         Tested is null ? null : Expectation.Of(Options.Design, Tested.Work);
+
+    /// <summary>The wait, with the note that a refused call may have been its answer.</summary>
+    internal FrameworkWait WithRefusal(FrameworkWait wait) =>
+        Refusals.Any(one => one.MayExplain(wait)) ? wait with { IsAnswerRefused = true } : wait;
 
     internal bool IsUnknown(TaskView task) => UnknownTaskSet.Contains(task);
 

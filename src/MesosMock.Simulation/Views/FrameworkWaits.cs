@@ -19,7 +19,7 @@ internal sealed class FrameworkWaits
         Count = others.Length + CountLong(statuses, view);
         var longStatuses = statuses.Take(FrameworkWait.ListedMax).Where(view.IsLong);
         var oldestFirst = longStatuses.Concat(others).OrderBy(wait => wait.Since);
-        Longest = [.. oldestFirst.Take(FrameworkWait.ListedMax)];
+        Longest = [.. oldestFirst.Take(FrameworkWait.ListedMax).Select(view.WithRefusal)];
     }
 
     /// <summary>The framework calls that the cluster has awaited longest, in order.</summary>
@@ -133,6 +133,10 @@ public sealed record FrameworkWait(
     /// <inheritdoc cref="TaskLabel.HasTwin"/>
     internal bool TaskHasTwin { get; init; }
 
+    /// <summary>Whether the master has since refused a call that may have been the answer.
+    /// </summary>
+    internal bool IsAnswerRefused { get; init; }
+
     internal TaskLabel Label => new(TaskId?.Value ?? "", TaskName, TaskHasTwin);
 
     /// <summary>The task state in the unacknowledged update; null without one.</summary>
@@ -215,6 +219,8 @@ public static class WaitWords
         ArgumentNullException.ThrowIfNull(wait);
         return wait.Kind switch
         {
+            _ when wait.IsAnswerRefused =>
+                "A call that the master refuses is no answer: correct it, and send it again.",
             WaitKind.Acknowledge => AdviseAcknowledge(wait),
             WaitKind.AcknowledgeOperationStatus =>
                 "Call ACKNOWLEDGE_OPERATION_STATUS with the agent_id, operation_id and uuid of the "
@@ -235,6 +241,8 @@ public static class WaitWords
             + EnumNames<TaskState>.Name(wait.State ?? default),
         WaitKind.AcknowledgeOperationStatus =>
             $"operation {wait.OperationId?.Value} waits for ACKNOWLEDGE_OPERATION_STATUS",
+        WaitKind.AnswerOffers when wait.IsAnswerRefused =>
+            $"{wait.FrameworkName} still holds {Counts.Of(wait.Count, "offer")} after a refusal",
         WaitKind.AnswerOffers =>
             $"{wait.FrameworkName} holds {Counts.Of(wait.Count, "offer")} without an answer",
         WaitKind.AnswerInverseOffers =>

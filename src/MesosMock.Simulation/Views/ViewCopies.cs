@@ -59,6 +59,7 @@ public sealed partial class ClusterView
         NextUndo = codec.PartOrNull(source?.NextUndo, CopyNextUndo);
         RequestNotes = codec.List(source?.RequestNotes, TrafficCopies.CopyRequestNote);
         GivesUpAt = codec.NumberOrNull(source?.GivesUpAt);
+        Refusals = codec.List(source?.Refusals, HealthCopies.CopyRefusal);
     }
 
     /// <summary>Where the released format has the played scenario without a process.</summary>

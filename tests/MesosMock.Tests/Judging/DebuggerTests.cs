@@ -142,7 +142,7 @@ public sealed class DebuggerTests
         run.Runner.StopInDebugger(10);
 
         Assert.True(Responsiveness.HasUnansweredOffers(framework));
-        Assert.True(HealthOf(run).MayTurnLimitsOff);
+        Assert.True(HealthOf(run) is { SilentFor: not null, HasNeverCalled: true });
     }
 
     [Fact]

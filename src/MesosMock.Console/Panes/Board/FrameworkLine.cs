@@ -149,6 +149,12 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         var tone = HealthLook.ToneOf(health.State);
         var line = new TextLine();
         Add(tone, HealthText.CountOf(health));
+        if (HealthText.RefusalOf(health) is [var withCause, var tally])
+        {
+            // The panel has the cause, too, so a problem gets its room first.
+            var fits = line.Columns + Gap.Length + TextColumns.Of(withCause) <= room;
+            Add(tone, fits && health.Problem is null ? SafeText.Of(withCause) : tally);
+        }
 
         // A queue recovers all the time, so its account says more.
         var isPlainQueue = hasJobsBeside && health is { HasServices: false, Problem: null };
@@ -162,7 +168,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             line.Add(HealthText.OutlookOf(health));
         }
 
-        if (health.Problem is null && !hasJobsBeside)
+        if (health is { Problem: null, Refusal: null } && !hasJobsBeside)
         {
             Add(Tone.Dim, HealthText.AssumptionOf(health, view));
         }

@@ -186,6 +186,8 @@ internal sealed class LaunchContext(OfferedResources grant, bool isGroup) : ITas
 
     public ResourceSet Available => isGroup ? grant.Remaining : grant.RemainingForTask;
 
+    public ResourceSet AgentTotal => grant.Agent.Total;
+
     public string PrintAvailable() => grant.PrintForRefusal(Available);
 
     public bool HasTask(TaskId taskId) => grant.Framework.Tasks.Contains(taskId);
@@ -343,6 +345,7 @@ internal static class TaskErrors
         framework.RefusedLaunch = new(task.TaskId, message, framework.Id, simulator.Now)
         {
             TaskName = task.Name,
+            Reason = reason,
             LaunchesBefore = framework.Launches,
         };
         if (simulator.AgentTable.TryFind(task.AgentId, out var agent))

@@ -16,6 +16,13 @@ internal sealed record MasterRefusal(RefusalKind Kind, string Message)
     /// show it; else null.</summary>
     public string? Summary { get; init; }
 
+    /// <summary>Which amount is too large, for <see cref="RefusalKind.InsufficientResources"/>;
+    /// null if no scalar is.</summary>
+    public string? Shortfall { get; init; }
+
+    /// <summary>The agent's resource that a misspelt one may mean; null for none.</summary>
+    public string? NearestResource { get; init; }
+
     /// <summary>Wraps an error that has no kind of its own; null if there is no error.</summary>
     [return: NotNullIfNotNull(nameof(error))]
     public static MasterRefusal? FromError(string? error) =>
@@ -41,6 +48,7 @@ internal enum RefusalKind
     WrongAgent,
     NoResources,
     InsufficientResources,
+    UnknownResource,
     RoleNotOffered,
     NeedsEitherCommandOrExecutor,
     ExecutorChanged,

@@ -160,6 +160,8 @@ internal static class OperationShapeValidation
 /// </summary>
 internal sealed class NeededResources(ITaskValidationContext context)
 {
+    private const int NameLengthMax = 60;
+
     private ResourceSet inOfferRole = ResourceSet.Empty;
 
     // The needed resources that are allocated to roles other than the offer's, ordered by role.
@@ -194,10 +196,13 @@ internal sealed class NeededResources(ITaskValidationContext context)
     /// <param name="message">Mesos's text, which hides a wrong role in two long lists.</param>
     public MasterRefusal Refuse(string message)
     {
-        var wrongRole = DescribeWrongRole();
-        return wrongRole is null
-            ? new(RefusalKind.InsufficientResources, message)
-            : new(RefusalKind.RoleNotOffered, message) { Summary = wrongRole };
+        if (DescribeWrongRole() is { } wrongRole)
+        {
+            return new(RefusalKind.RoleNotOffered, message) { Summary = wrongRole };
+        }
+
+        return RefuseUnknownName(message)
+            ?? new(RefusalKind.InsufficientResources, message) { Shortfall = DescribeShortfall() };
     }
 
     public override string ToString()
@@ -214,6 +219,46 @@ internal sealed class NeededResources(ITaskValidationContext context)
         }
 
         return string.Join("; ", parts);
+    }
+
+    private static string[] NamesOf(ResourceSet resources) =>
+        [.. resources.Items.ToArray().Select(item => item.Key.Name).Distinct()];
+
+    /// <returns>Null if the agent has some of each resource that is needed.</returns>
+    private MasterRefusal? RefuseUnknownName(string message)
+    {
+        var known = NamesOf(context.AgentTotal.Add(context.Available));
+        if (NamesOf(inOfferRole).Except(known).FirstOrDefault() is not { } name)
+        {
+            return null;
+        }
+
+        // "gpus" is one letter away from "cpus", and is no slip of the pen.
+        var nearest = name is "cpus" or "gpus" or "mem" or "disk" or "ports"
+            ? null
+            : NearestName.Find(name, known)
+                ?? Array.Find(known, one => name.StartsWith(one, StringComparison.Ordinal));
+        var shown = TextLengths.Clip(name, NameLengthMax);
+        return new(RefusalKind.UnknownResource, message)
+        {
+            Summary = $"the agent has no resource '{shown}'",
+            NearestResource = nearest,
+        };
+    }
+
+    private string? DescribeShortfall()
+    {
+        foreach (var name in NamesOf(inOfferRole))
+        {
+            var left = context.Available.Scalar(name) ?? 0;
+            if (inOfferRole.Scalar(name) is { } wanted && wanted > left)
+            {
+                return FormattableString.Invariant(
+                    $"it needs {wanted / 1000.0} {name}, and the offer has {left / 1000.0} left");
+            }
+        }
+
+        return null;
     }
 
     private string? DescribeWrongRole()

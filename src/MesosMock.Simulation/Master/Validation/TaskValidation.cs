@@ -256,6 +256,9 @@ internal interface ITaskValidationContext
     /// <summary>The unused rest of the accepted offers.</summary>
     ResourceSet Available { get; }
 
+    /// <summary>All resources of the agent, offered or not.</summary>
+    ResourceSet AgentTotal => Available;
+
     string PrintAvailable() => Available.Print(Role);
 
     /// <summary>

@@ -65,6 +65,12 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     /// the problem leads.</summary>
     public bool IsRoutine { get; init; }
 
+    /// <summary>Its calls or launches that the master refuses; null for none.</summary>
+    public FrameworkRefusal? Refusal { get; init; }
+
+    /// <summary>Whether the time of <see cref="SilentFor"/> has no call before it.</summary>
+    public bool HasNeverCalled { get; init; }
+
     public bool HasServices => Running > 0 || Expected > 0;
 }
 
@@ -79,6 +85,7 @@ internal enum HealthState
     /// <summary>The framework has a problem, and may still pass, or is not to blame.</summary>
     Recovering,
 
-    /// <summary>The framework's problem is permanent, or has lasted too long for a pass.</summary>
+    /// <summary>The framework's problem is permanent, or has lasted too long for a pass, or the
+    /// master refuses its calls or launches.</summary>
     Failing,
 }

@@ -154,7 +154,30 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         }
     }
 
+    /// <summary>The judge sees only tasks, so it finds nothing wrong with a framework that cannot
+    /// launch its first one.</summary>
     public FrameworkHealth Describe()
+    {
+        var health = DescribeWork();
+        var isSteady = health.State == HealthState.Steady;
+        if (health.State != HealthState.Gone
+            && simulator.Observers.FindRefusals(Framework)?.Current is { } refusal)
+        {
+            return health with
+            {
+                State = HealthState.Failing,
+                Refusal = refusal,
+                Since = isSteady ? refusal.At : health.Since,
+                RecoveredIn = null,
+            };
+        }
+
+        return isSteady && health.HasNeverCalled
+            ? health with { State = HealthState.Recovering, Since = Framework.RegisteredAt }
+            : health;
+    }
+
+    private FrameworkHealth DescribeWork()
     {
         var judge = ChooseJudge()!; // HealthLines has polled a line without a judge
         var problem = ProblemOrSuspicionOf(judge);
@@ -227,18 +250,25 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     {
         var observers = simulator.Observers;
         var silence = RealNow - observers.Silences.Find(Framework)?.Since;
-        var silentFor = silence >= SilenceMin
+
+        // After a refused call, a framework waits for an answer that never comes.
+        var isRefused = observers.FindRefusals(Framework) is { IsLastCallRefused: true };
+        var silentFor = silence >= SilenceMin && !isRefused
             ? TimeSpan.FromSeconds(Math.Floor(silence.Value.TotalSeconds))
             : (TimeSpan?)null;
         var isStopped = observers.Scheduler.View is { IsSuspended: true }
             && observers.Scheduler.Name == Framework.Info.Name;
         var staysAway = problem is { Kind: ProblemKind.NotSubscribed } && OwesRecovery
             && RealNow - _trouble?.BlamedSince >= SilenceMin;
+        var hasNeverCalled = silentFor is not null && !isStopped
+            && observers.Silences.IsSilentFromStart(Framework);
         return health with
         {
             SilentFor = silentFor,
+            HasNeverCalled = hasNeverCalled,
             IsProcessStopped = isStopped,
             MayTurnLimitsOff = (isStopped || staysAway || silentFor is not null)
+                && !hasNeverCalled
                 && observers.TimeLimits is { AreOff: false, AreEnforced: false },
         };
     }

@@ -16,14 +16,21 @@ internal static class HealthText
     /// <param name="view">The cluster.</param>
     public static string Of(FrameworkHealth health, ClusterView view)
     {
+        var refusal = RefusalOf(health).FirstOrDefault("");
         if (DetectionOf(health, view.Now) is [var detection, ..])
         {
-            return Join(CountOf(health), detection);
+            return Join(CountOf(health), refusal, detection);
         }
 
         var news = NewsOf(health, view.Now) ?? AssumptionOf(health, view);
-        return Join(CountOf(health), news) + OutlookOf(health);
+        return Join(CountOf(health), refusal, news) + OutlookOf(health);
     }
+
+    /// <summary>Such as <c>2 calls refused: wrong Mesos-Stream-Id</c>.</summary>
+    /// <returns>The wordings, the longest first; none without a refusal.</returns>
+    public static string[] RefusalOf(FrameworkHealth health) => health.Refusal is { } refusal
+        ? [$"{refusal.Tally}: {refusal.Brief}", refusal.Tally]
+        : [];
 
     /// <summary>The parts of a line that are not empty.</summary>
     public static string Join(params string[] parts) =>
@@ -54,6 +61,8 @@ internal static class HealthText
     public static string? SilenceOf(FrameworkHealth health) => health switch
     {
         { IsProcessStopped: true } => "process stopped",
+        { SilentFor: { } time, HasNeverCalled: true } =>
+            $"no call in {SpanText.Rough(time)}; does it read its stream?",
         { SilentFor: { } time } => $"silent for {SpanText.Rough(time)}",
         _ => null,
     };

@@ -32,6 +32,12 @@ internal sealed class Silences(Simulator simulator, Judges judges)
             : null;
     }
 
+    /// <summary>Whether a silent framework has never called, as if it did not read its stream.
+    /// </summary>
+    public bool IsSilentFromStart(Framework framework) =>
+        simulator.Observers.FindRefusals(framework) is { HasNeverCalled: true }
+        && Find(framework) is not null;
+
     /// <inheritdoc cref="Caller.IsAsked"/>
     public bool IsAsked(Framework framework) =>
         _callers.GetValueOrDefault(framework.Id) is { IsAsked: true };

@@ -65,6 +65,9 @@ internal abstract class FrameworkRule : LintRule
     /// for.</summary>
     public virtual Traffic Watches => Traffic.None;
 
+    /// <summary>Whether a finding about an ACCEPT says why the master refuses its tasks.</summary>
+    protected virtual bool ExplainsRefusedLaunch => false;
+
     /// <summary>The linter's current time, which is real, not simulated.</summary>
     protected TimeSpan Now => Framework.Now;
 
@@ -123,8 +126,14 @@ internal abstract class FrameworkRule : LintRule
         ? ExpectationText.NoTimeLimit
         : $"{passed.TotalSeconds:0} s of {SpanText.Exact(limit)}";
 
-    protected void Report(Claim claim) =>
+    protected void Report(Claim claim)
+    {
         Framework.Findings.Add(Info, Framework.Id.Value, Name, claim);
+        if (ExplainsRefusedLaunch)
+        {
+            Framework.Refusals.OnLaunchBlamed(claim.Remedy ?? Info.Remedy);
+        }
+    }
 
     protected void Report(string subject, string message, params long[] evidence) =>
         Report(new Claim(subject, message, evidence));

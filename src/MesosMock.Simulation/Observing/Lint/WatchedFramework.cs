@@ -29,6 +29,7 @@ internal sealed class WatchedFramework
         Caller = caller;
         Tasks = new SeenTasks(this);
         Offers = new SeenOffers(this);
+        Refusals = new SeenRefusals(this);
         _rules = [.. LintCatalogue.Create<FrameworkRule>()];
         foreach (var rule in _rules)
         {
@@ -57,6 +58,8 @@ internal sealed class WatchedFramework
     public SeenTasks Tasks { get; }
 
     public SeenOffers Offers { get; }
+
+    public SeenRefusals Refusals { get; }
 
     /// <summary>Whether the framework may have acted earlier without the linter seeing
     /// it.</summary>
@@ -112,6 +115,7 @@ internal sealed class WatchedFramework
         }
 
         RestartLimits();
+        Refusals.OnSubscribed();
         Array.ForEach(_rules, rule => rule.OnSubscribed(stream));
     }
 
@@ -126,6 +130,7 @@ internal sealed class WatchedFramework
             }
         }
 
+        Refusals.OnCall(seen);
         LastCallAt = Now;
         if (seen.IsIntercepted && Stream is { } stream)
         {
@@ -174,8 +179,14 @@ internal sealed class WatchedFramework
             .Min(rule => rule.FindTimeToError(stream))
         : null;
 
-    public void OnRequest(SeenRequest request) =>
+    public void OnRequest(SeenRequest request)
+    {
         Array.ForEach(_rules, rule => rule.OnRequest(request));
+        if (request is SeenRequest.Malformed malformed)
+        {
+            Refusals.OnMalformed(malformed);
+        }
+    }
 
     public void OnEnded(SeenStream stream, long entry, bool isByClient)
     {

@@ -6,6 +6,12 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
 {
     private const int FrameworksMax = 3;
     private const int ReasonsMax = 4;
+    private const string StreamAdvice = "the response to SUBSCRIBE is an endless RecordIO stream: "
+        + "read it without buffering. Each event is its length, a newline and that many bytes, in "
+        + "the format of the Accept header";
+
+    // Beside a connected framework, the hint about one that has left is shown for this long.
+    private static readonly TimeSpan LeftShownFor = TimeSpan.FromMinutes(1);
 
     // The time that a newly subscribed framework gets to answer its first offers before that is
     // reported.
@@ -34,7 +40,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
             framework => !IsLate(framework) && FindRefusal(framework) is { } note
                 ? [note]
                 : Explain(framework),
-            (framework, note) => note with { FrameworkId = framework.Id.Value });
+            (framework, note) => note with { FrameworkId = framework.Id.Value })
+        .Concat(FindEarlyEnd());
 
     private static bool HasLaunched(Framework framework) =>
         framework.Launches > 0 || framework.Tasks.Count > 0;
@@ -66,10 +73,46 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         return hasHadTime && !HasLaunched(framework);
     }
 
-    private OfferNote? FindRefusal(Framework framework) =>
-        framework.RefusedLaunch is { } launch && launch.IsCurrent(simulator)
-            ? new($"{OfferWords.NameOf(framework)}: the master {OfferWords.Describe(launch)}")
+    private OfferNote? FindRefusal(Framework framework)
+    {
+        var name = OfferWords.NameOf(framework);
+        if (FindMistake(framework) is { } mistake)
+        {
+            var cause = mistake.Cause.TrimEnd('.');
+            return new($"{name}: the master refused {cause}. {mistake.Remedy}");
+        }
+
+        return framework.RefusedLaunch is { } launch && launch.IsCurrent(simulator)
+            ? new($"{name}: the master {OfferWords.Describe(launch)}")
             : null;
+    }
+
+    /// <summary>Until a first launch, a refused answer to an offer stays the likeliest cause, even
+    /// if the framework has declined others since.</summary>
+    private FrameworkRefusal? FindMistake(Framework framework)
+    {
+        var refusals = simulator.Observers.FindRefusals(framework);
+        var earlier = HasLaunched(framework) ? null : refusals?.Latest;
+        return refusals?.Current ?? earlier?.FirstOrDefault(one => one.MayAnswerOffers);
+    }
+
+    /// <summary>A scheduler that cannot parse its stream usually crashes at the first event.
+    /// </summary>
+    private OfferNote[] FindEarlyEnd()
+    {
+        var table = simulator.FrameworkTable;
+        var newest = table.Completed.Concat(table.Known).Where(one => !one.IsPhantom)
+            .MaxBy(one => one.RegisteredAt);
+        if (newest is null || simulator.Observers.Linter?.Find(newest.Id) is not
+            { LastStream.IsEndedByClient: true, Refusals.HasNeverCalled: true } watched)
+        {
+            return [];
+        }
+
+        var isOld = watched.Now - watched.LastStream.EndedAt > LeftShownFor;
+        var text = $"{OfferWords.NameOf(newest)} left without a call; it may not parse RecordIO";
+        return isOld && Connected.Any() ? [] : [new(text, StreamAdvice)];
+    }
 
     private List<OfferNote> Explain(Framework framework)
     {
@@ -77,12 +120,23 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         if (FindRefusal(framework) is { } refusal)
         {
             notes.Add(refusal);
+
+            // Its filters and its unanswered offers only follow from the refusal.
+            if (FindMistake(framework) is { } mistake
+                && !(mistake.IsOfLaunches && HasLaunched(framework)))
+            {
+                return notes;
+            }
         }
         else if (!HasLaunched(framework))
         {
             var name = OfferWords.NameOf(framework);
             notes.Add(new($"{name} has launched nothing; {DescribeAnswers(framework)}"));
             notes.AddRange(FindInterference(framework).Take(ReasonsMax));
+            if (simulator.Observers.Silences.IsSilentFromStart(framework))
+            {
+                notes.Insert(0, new($"{name} has made no call yet", StreamAdvice));
+            }
         }
 
         var found = reasons.Of(framework, OfferReasons.WatchedPairsMax);

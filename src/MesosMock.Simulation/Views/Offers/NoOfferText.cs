@@ -302,6 +302,15 @@ internal sealed class NoOfferText(
     private NoOfferWords OfUnanswered()
     {
         var offer = agent.Offers.First(offer => offer.Subscription == role);
+        var refusals = simulator.Observers.FindRefusals(role.Framework)?.Latest ?? [];
+        if (refusals.Any(one => one.MayAnswerOffers && one.At >= offer.MadeAt))
+        {
+            return new(
+                "unanswered",
+                $"{_name} still holds its offer of {_id} after a refusal",
+                "a corrected ACCEPT or DECLINE ends that");
+        }
+
         return new(
             "unanswered",
             $"{_name} has not answered its offer of {_id} for {Since(offer.MadeAt)}",

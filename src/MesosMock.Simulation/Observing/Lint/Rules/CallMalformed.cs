@@ -2,6 +2,10 @@ namespace MesosMock.Simulation.Lint;
 
 internal sealed class CallMalformed : FrameworkRule
 {
+    public const string UsualRemedy = "Correct the call as the message says.";
+    public const string ContentTypeRemedy =
+        "Send Content-Type: application/json or application/x-protobuf, without charset.";
+
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "CALL-MALFORMED",
@@ -9,7 +13,7 @@ internal sealed class CallMalformed : FrameworkRule
         Fires = "A call with a framework's stream id is refused as malformed, with 400, 406 or "
             + "415.",
         Spares = "Wrong stream ids, uuids and framework ids, which have their own rules.",
-        Remedy = "Correct the call as the message says.",
+        Remedy = UsualRemedy,
         Source = "src/master/http.cpp, Master::Http::scheduler",
     };
 
@@ -28,9 +32,7 @@ internal sealed class CallMalformed : FrameworkRule
         var message = $"a call of {Name} was refused with {refused.Status}: \"{refused.Text}\"";
         Report(new Claim($"{refused.Status}", message)
         {
-            Remedy = refused.Status == 415
-                ? "Send Content-Type: application/json or application/x-protobuf, without charset."
-                : null,
+            Remedy = refused.Status == 415 ? ContentTypeRemedy : null,
         });
     }
 }

@@ -20,6 +20,8 @@ internal sealed class LaunchInvalid : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept | Traffic.OtherEvent;
 
+    protected override bool ExplainsRefusedLaunch => true;
+
     public override void OnEvent(in SeenEvent seen)
     {
         if (seen.Event.Failure is { AgentId: { } agent, ExecutorId: { } executor })
@@ -58,8 +60,8 @@ internal sealed class LaunchInvalid : FrameworkRule
 
         foreach (var (task, refusal) in seen.Invalid)
         {
-            var isExcused = isOutdated
-                && refusal.Kind is RefusalKind.InsufficientResources or RefusalKind.RoleNotOffered;
+            var isExcused = isOutdated && refusal.Kind is RefusalKind.InsufficientResources
+                or RefusalKind.UnknownResource or RefusalKind.RoleNotOffered;
             if (isExcused || refusal.Kind == RefusalKind.TaskIdInUse)
             {
                 continue;
@@ -69,7 +71,7 @@ internal sealed class LaunchInvalid : FrameworkRule
             var cause = refusal.Summary ?? $"\"{refusal.Message}\"";
             Report(new Claim(id, $"{LabelOf(id)} was refused: {cause}", seen.Entry)
             {
-                Remedy = FindRemedy(refusal.Kind),
+                Remedy = FindRemedy(refusal),
             });
         }
     }
@@ -77,11 +79,15 @@ internal sealed class LaunchInvalid : FrameworkRule
     private static string KeyOf(AgentId agent, ExecutorId executor) =>
         $"{agent.Value}/{executor.Value}";
 
-    private static string? FindRemedy(RefusalKind kind) => kind switch
+    private static string? FindRemedy(MasterRefusal refusal) => refusal.Kind switch
     {
         RefusalKind.InsufficientResources =>
-            "Subtract each task and each new executor from the offer before you place the next. "
-            + "Copy roles and reservations from the offer.",
+            "Ask for no more than the offer has left. Subtract each task and each new executor "
+            + "from the offer before you place the next. Copy roles and reservations from the "
+            + "offer.",
+        RefusalKind.UnknownResource when refusal.NearestResource is { } name =>
+            $"Write \"{name}\", as the offer does.",
+        RefusalKind.UnknownResource => "Ask only for resources that the offer names.",
         RefusalKind.RoleNotOffered =>
             "Copy role, reservations and allocation_info from a resource of the offer.",
         RefusalKind.WrongAgent => "Copy agent_id from the offer.",

@@ -18,6 +18,8 @@ internal sealed class LaunchSameId : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept;
 
+    protected override bool ExplainsRefusedLaunch => true;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Accept is null || !seen.IsAccepted)

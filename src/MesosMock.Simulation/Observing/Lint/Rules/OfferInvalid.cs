@@ -20,6 +20,8 @@ internal sealed class OfferInvalid : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept;
 
+    protected override bool ExplainsRefusedLaunch => true;
+
     public override void OnCall(in SeenCall seen)
     {
         if (!seen.IsAccepted || !seen.UsesOffers)

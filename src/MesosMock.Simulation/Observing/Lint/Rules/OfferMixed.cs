@@ -14,6 +14,8 @@ internal sealed class OfferMixed : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept;
 
+    protected override bool ExplainsRefusedLaunch => true;
+
     public override void OnCall(in SeenCall seen)
     {
         if (seen.Accept is not { OfferIds.Count: > 1 } accept)

@@ -16,6 +16,8 @@ internal sealed class OfferRescinded : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept;
 
+    protected override bool ExplainsRefusedLaunch => true;
+
     public override void OnCall(in SeenCall seen)
     {
         foreach (var id in seen.Accept?.OfferIds ?? [])

@@ -19,6 +19,8 @@ internal sealed class OfferTwice : FrameworkRule
 
     public override Traffic Watches => Traffic.Accept | Traffic.Decline;
 
+    protected override bool ExplainsRefusedLaunch => true;
+
     public override void OnCall(in SeenCall seen)
     {
         foreach (var id in seen.OfferIds)
