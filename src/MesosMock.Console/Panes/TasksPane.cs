@@ -418,12 +418,13 @@ internal sealed class TasksPane : TablePane<TaskView>
             line.Add(Tone.Failed, " unhealthy");
         }
 
-        if (IsUnknown(task) && FindUnconfirmedTone(task) is null)
+        // The age of the last state would read like that of the outage.
+        if (FindUnconfirmedTone(task) is null)
         {
-            line.Add(Tone.Dim, $", {TaskStateText.UnknownToMaster}");
+            line.Add(Tone.Dim, IsUnknown(task) ? $", {TaskStateText.UnknownToMaster}" : "");
+            line.Add(Tone.Dim, "  for ").In(Tone.Text).AddTime(SinceOf(task));
         }
 
-        line.Add(Tone.Dim, "  for ").In(Tone.Text).AddTime(SinceOf(task));
         line.Add(Tone.Dim, "  agent ").Add(Tone.Text, ShortId.Of(task.AgentId.Value));
         line.Add(' ').Add(View?.FindAgent(task.AgentId)?.Hostname ?? "");
         line.Add(Tone.Dim, "  role ").Add(Tone.Text, task.Role);

@@ -179,6 +179,21 @@ test("a task on a killed agent is unconfirmed until the master notices", async t
   await sees(page, "#stories > li", /^kill agent[^]*pending[^]*will be marked unreachable in/);
 });
 
+test("an agent that is killed during a failover keeps its task, and says when it is missed",
+  async t => {
+    const mock = await startMock(t);
+    await launch(mock, "shop", ["web-1"]);
+    const page = await open(t, mock.url);
+
+    await mock.act("master failover --gap 1s --agents-back 1h");
+    await sees(page, "#tasks tr", "unknown to the master");
+    await mock.act("agents kill agent:S0");
+
+    await sees(page, "#tasks tr", "unconfirmed");
+    await sees(page, "#tiles li", /^0tasks running1 unconfirmed/);
+    await sees(page, "#agents li", /killed[^]*web-1[^]*marked unreachable in/);
+  });
+
 test("the timeline shows missing work, and a long story is folded", async t => {
   const mock = await startMock(t);
   const ids = Array.from({ length: 40 }, (_, number) => `web-${number}`);

@@ -137,7 +137,10 @@ internal sealed class AgentLine(
     {
         var sign = ActiveChangeText.SignOf(Condition);
         var word = AgentConditions.WordOf(Condition);
-        var outlooks = UnconfirmedTasks.OutlookOf(agent.View, view);
+
+        // The tasks matter more than a long wording.
+        var wordings = UnconfirmedTasks.OutlookOf(agent.View, view);
+        var outlooks = _isTile || _tasks.Total <= NamedTasksMin ? wordings : wordings.TakeLast(1);
         string[] texts = [.. outlooks.Select(one => $"{sign} {word}, {one}"), $"{sign} {word}"];
         return Array.Find(texts, text => text.Length <= room) ?? sign;
     }
