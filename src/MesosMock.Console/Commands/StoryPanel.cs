@@ -13,10 +13,12 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     // The newest story needs its head, a step, its verdict and a hint.
     private const int NewsRowsMin = 4;
 
-    // Calls and events need this many rows to be worth reading, and from the other number on they
-    // leave a blank one above them.
+    // A single row of calls and events would not be worth reading.
     private const int MessageRowsMin = 2;
+
+    // From this number of free rows on, one stays blank above the calls and events.
     private const int SpacedMessageRows = 5;
+
     private const string Separator = " · ";
     private const string Earlier = "earlier:";
 
@@ -68,7 +70,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return lines;
     }
 
-    /// <summary>Calls and events would take the eye from a story, a check or an exit. They come
+    /// <summary>Calls and events would distract from a story, a check or an exit. They come
     /// before the first action, and again once the newest story has folded.</summary>
     private bool HasRoomForMessages(ClusterView view)
     {
@@ -205,13 +207,13 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return lines;
     }
 
-    /// <summary>How to connect comes first. A refused SUBSCRIBE and the stories of actions get the
-    /// other rows; those of the configuration have nothing to tell yet.</summary>
+    /// <summary>Why a SUBSCRIBE has failed comes first, and then how to connect. The stories of
+    /// actions get the other rows; those of the configuration have nothing to tell yet.</summary>
     private List<ToneText> WriteWelcome(ClusterView view, Size size)
     {
-        List<ToneText> lines =
-            [.. StartPanel.Welcome(Context, view).SelectMany(line => line.Wrap(size.Width, wrap))];
-        lines.AddRange(Warnings.Fit(view, size with { Height = size.Height - lines.Count }));
+        var lines = Warnings.Fit(view, size with { Height = size.Height - 1 });
+        lines.AddRange(
+            StartPanel.Welcome(Context, view).SelectMany(line => line.Wrap(size.Width, wrap)));
         if (view.HasActions)
         {
             AddStories(lines, view, size);
@@ -241,9 +243,10 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             return DemoKeys.Welcome(app);
         }
 
-        var moves = Context.Hints.Moves;
+        var hasTasks = Context.View?.Frameworks.Any(framework => framework.Tasks.Count > 0);
+        var target = hasTasks is true ? "a task" : "an agent";
         return ToneText.Of(
-            Tone.Text, $"Select a task with {moves}, and press a key below.");
+            Tone.Text, $"Select {target} with {Context.Hints.Moves}, and press a key below.");
     }
 
     /// <returns>The newest story if its suggestion is the panel's hint; else null. The hints about

@@ -136,6 +136,25 @@ public sealed class FirstScreenTests
         Assert.Equal(first, LayoutOf(console.Press("5")));
     }
 
+    [Fact]
+    public void The_cause_of_a_refused_role_stands_above_how_to_connect()
+    {
+        var cluster = new TestCluster(TestCluster.Options());
+        cluster.Cluster.StartLinter(new());
+        cluster.Subscribe(TestCluster.InfoOf("hello", ["my team"]));
+        var console = new HeadlessConsole(80, 24);
+
+        console.Obey(cluster);
+
+        Assert.Matches("(?s)SUB-REFUSED.*'my team'.*Point your framework", console.Screen());
+    }
+
+    [Theory]
+    [InlineData(0, "Select an agent")]
+    [InlineData(1, "Select a task")]
+    public void The_first_hint_names_something_that_the_board_has(int tasks, string hint) =>
+        Assert.Contains(hint, new BoardConsole(new(2, tasksEach: tasks)).Screen);
+
     private static Rectangle AreaOf(BoardConsole console, Pane pane)
     {
         console.Terminal.Screen();
