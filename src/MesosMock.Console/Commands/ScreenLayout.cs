@@ -15,10 +15,13 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
     private const int LargeWidth = 160;
     private const int LargeHeight = 36;
 
-    // The heights of Offers and Ratios: with three rows each, before the board gets rows for its
-    // chart, and with all ratios of tasks and agents and their explanation.
+    // The least height of Offers and Ratios, which shows three rows of each.
     private const int PairRowsMin = 6;
+
+    // Offers and Ratios get this height before the board gets rows for its chart.
     private const int PairRowsBeforeChart = 7;
+
+    // This height shows all ratios of tasks and agents, and the explanation of one.
     private const int PairRowsMax = 19;
 
     // The spare rows that the board gets for its chart, unless Offers and Ratios leave more.

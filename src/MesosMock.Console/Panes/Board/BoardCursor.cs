@@ -78,7 +78,13 @@ internal sealed class BoardCursor(BoardAgents agents)
 
     /// <summary>Takes the present subject for the user's choice. The group of the start loses its
     /// tasks by the first action, so the cursor then goes to a task.</summary>
-    public void Hold() => _hasUserChosen |= !StartsOnGroup || Target.Kind != BoardKind.Group;
+    public void Hold()
+    {
+        if (!StartsOnGroup || Target.Kind != BoardKind.Group)
+        {
+            _hasUserChosen = true;
+        }
+    }
 
     /// <summary>Moves the cursor at the user's wish.</summary>
     public void MoveTo(BoardTarget target)

@@ -27,8 +27,8 @@ internal sealed class BoardHeight(BoardHead head)
     private int _rows;
 
     /// <summary>The rows stay until the terminal, the number of agents or the user's groups
-    /// change. A further framework's line gets a row only if the agents would lose a size.
-    /// </summary>
+    /// change. A further framework's line gets a row only if the agents would otherwise be drawn
+    /// smaller.</summary>
     public int Choose(BoardRoom room, BoardScope scope, ClusterView? view)
     {
         if (view is null || scope.AllAgents is [])

@@ -13,14 +13,17 @@ internal sealed class BoardScope(BoardAgents all)
     /// <summary>The layout that <see cref="Arrange"/> has returned last.</summary>
     public BoardLayout Layout { get; private set; } = new(AgentSize.Card, [], Rectangle.Empty);
 
-    /// <summary>Whether the groups that nobody has asked for stay where they cost a size.</summary>
+    /// <summary>Whether the usual groups stay even if the agents must then be smaller.</summary>
     public bool KeepsUsualGroups
     {
         get;
         set
         {
-            _arrangedFor = value == field ? _arrangedFor : null;
-            field = value;
+            if (value != field)
+            {
+                field = value;
+                _arrangedFor = null;
+            }
         }
     }
 
