@@ -78,6 +78,7 @@ internal sealed class AgentHistory
         var room = count > line.Room ? line.Room - OverflowWidth : count;
         foreach (var task in tasks.Take(room))
         {
+            // The tone gives the symbol here, and the master has not seen such a task fail.
             var isUnconfirmed = UnconfirmedTasks.Has(task, agent);
             WriteCell(isUnconfirmed ? Tone.Unreachable : TaskStateText.ToneOf(task.State), line);
         }

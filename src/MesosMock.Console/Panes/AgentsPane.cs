@@ -203,16 +203,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     private void WriteOutlook(AgentView agent, TextLine line)
     {
-        if (View is not { } view)
-        {
-            return;
-        }
-
-        if (agent.ReturnsAt is { } back && back > view.Now)
-        {
-            line.Add(Tone.Dim, "  back in ").In(Tone.Text).AddTime(back - view.Now);
-        }
-        else if (UnconfirmedTasks.OutlookOf(agent, view) is [var outlook, ..])
+        if (View is { } view && UnconfirmedTasks.OutlookOf(agent, view) is [var outlook, ..])
         {
             line.Add(Tone.Text, $"  {outlook}");
         }
@@ -252,7 +243,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
         line.Add(Tone.Dim, "task  ").Add(Tone.Text, task.Label.Text).Add(' ');
         TaskStateText.WriteState(task, View, line);
-        if (agent.UnknownTasks.Contains(task) && !UnconfirmedTasks.Has(task, agent))
+        if (UnconfirmedTasks.RunsUnknown(task, agent))
         {
             line.Add(Tone.Dim, $", {TaskStateText.UnknownToMaster}");
         }

@@ -297,7 +297,7 @@ internal sealed class TasksPane : TablePane<TaskView>
             ? TaskStateText.ToneOfUnconfirmed(agent)
             : null;
 
-    /// <summary>Files have the state that the master lists.</summary>
+    /// <summary>The screen says unconfirmed; a saved list keeps the master's state.</summary>
     private void WriteShownState(TaskView task, TextLine line)
     {
         if (FindUnconfirmedTone(task) is not { } tone)
@@ -421,7 +421,11 @@ internal sealed class TasksPane : TablePane<TaskView>
         // The age of the last state would read like that of the outage.
         if (FindUnconfirmedTone(task) is null)
         {
-            line.Add(Tone.Dim, IsUnknown(task) ? $", {TaskStateText.UnknownToMaster}" : "");
+            if (IsUnknown(task))
+            {
+                line.Add(Tone.Dim, $", {TaskStateText.UnknownToMaster}");
+            }
+
             line.Add(Tone.Dim, "  for ").In(Tone.Text).AddTime(SinceOf(task));
         }
 

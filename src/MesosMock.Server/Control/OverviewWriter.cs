@@ -298,7 +298,7 @@ internal sealed class OverviewWriter(
         WriteList("tasks", shown, total, task =>
         {
             Write(task);
-            var isUnknown = !agent.IsOutOfContact && agent.UnknownTasks.Contains(task);
+            var isUnknown = UnconfirmedTasks.RunsUnknown(task, agent);
             json.WriteBoolean("unknown"u8, isUnknown);
         });
     }

@@ -14,6 +14,11 @@ internal static class UnconfirmedTasks
     public static bool Has(TaskView task, ClusterView view) =>
         Has(task, view.FindAgent(task.AgentId));
 
+    /// <summary>Whether a task runs on a live agent that a new master has not heard from yet.
+    /// </summary>
+    public static bool RunsUnknown(TaskView task, AgentView agent) =>
+        !agent.IsOutOfContact && agent.UnknownTasks.Contains(task);
+
     /// <summary>The tasks that run, whether or not a master knows them, and those that are
     /// unconfirmed until the master notices.</summary>
     public static (int Running, int Unconfirmed) Count(ClusterView view)

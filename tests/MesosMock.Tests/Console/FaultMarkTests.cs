@@ -45,7 +45,7 @@ public sealed class FaultMarkTests
         using var console = new DrivenConsole();
 
         Assert.Contains("◐ connected · no offers", console.Press("2", "x", "o").Screen());
-        Assert.Contains("back in 01:00", console.Press("3", "x", "p").Screen());
+        Assert.Contains("back in 1:00", console.Press("3", "x", "p").Screen());
         Assert.Matches(@"a  \? S0 partitioned .*1:00", console.Press("F").Screen());
     }
 

@@ -90,8 +90,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     private string CountTasks(StoryEntry entry) => entry.Parts switch
     {
         [] => "",
-        [{ TasksHit: 0, Verdict: Verdict.Open }]
-            when context.View is { } view && UnconfirmedTasks.Count(view).Unconfirmed > 0 =>
+        [{ TasksHit: 0, Verdict: Verdict.Open, Judgement.Doubt.Kind: DoubtKind.NotDetected }] =>
             "unknown",
         _ => $"{entry.Parts.Sum(story => story.TasksHit):N0}",
     };

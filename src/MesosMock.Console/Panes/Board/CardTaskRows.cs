@@ -35,7 +35,7 @@ internal sealed class CardTaskRows
         var name = TaskLook.Fit(task.Label.Text, task, nameRoom, _view);
         var look = TaskLook.Of(task, agent);
         var line = new TextLine().Add(look.Tone, look.Sign).Add(' ');
-        if (!agent.View.IsOutOfContact && agent.View.UnknownTasks.Contains(task))
+        if (UnconfirmedTasks.RunsUnknown(task, agent.View))
         {
             _picture.Put(spot, line.Add(name));
             return;

@@ -33,7 +33,7 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
             return new(tone, ThemeMarks.Unreachable, UnconfirmedTasks.Word);
         }
 
-        if (!agent.IsOutOfContact && agent.UnknownTasks.Contains(task))
+        if (UnconfirmedTasks.RunsUnknown(task, agent))
         {
             return new(Tone.Dim, TaskStateText.SignOf(Tone.Running), State: null);
         }
