@@ -29,6 +29,6 @@ internal static class ReleasedSentences
             ? $"; {JudgementText.ReasonOf(doubt)}"
             : HealthText.OutlookOf(health);
         var refusal = HealthText.RefusalOf(health).FirstOrDefault("");
-        return HealthText.Join(count, refusal, news) + outlook;
+        return HealthText.Join(HealthText.Join(count, news) + outlook, refusal);
     }
 }

@@ -134,7 +134,7 @@ public sealed class DebuggerTests
     }
 
     [Fact]
-    public void A_framework_that_stops_at_its_first_offer_is_silent()
+    public void A_framework_that_stops_at_its_first_offer_is_asked_about_its_stream()
     {
         var run = new HandRun(new(), seconds: 0.25);
         var framework = run.Cluster.Simulator.FrameworkTable.Known.Single();
@@ -142,7 +142,8 @@ public sealed class DebuggerTests
         run.Runner.StopInDebugger(10);
 
         Assert.True(Responsiveness.HasUnansweredOffers(framework));
-        Assert.True(HealthOf(run) is { SilentFor: not null, HasNeverCalled: true });
+        Assert.True(
+            HealthOf(run) is { HasNeverCalled: true, MayTurnLimitsOff: false });
     }
 
     [Fact]

@@ -43,6 +43,8 @@ internal sealed class TaskFixture : ITaskValidationContext
 
     public string Role => "eng";
 
+    public ResourceSet AgentTotal => Available;
+
     public ResourceSet Available { get; init; } =
         ResourceSetText.Parse("cpus:2;mem:1024;disk:100;ports:[31000-31009]").Resources;
 

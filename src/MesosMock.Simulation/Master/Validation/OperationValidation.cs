@@ -233,7 +233,7 @@ internal sealed class NeededResources(ITaskValidationContext context)
             return null;
         }
 
-        // "gpus" is one letter away from "cpus", and is no slip of the pen.
+        // "gpus" is one letter away from "cpus", but is a valid name, so nothing is suggested.
         var nearest = name is "cpus" or "gpus" or "mem" or "disk" or "ports"
             ? null
             : NearestName.Find(name, known)
@@ -253,8 +253,10 @@ internal sealed class NeededResources(ITaskValidationContext context)
             var left = context.Available.Scalar(name) ?? 0;
             if (inOfferRole.Scalar(name) is { } wanted && wanted > left)
             {
+                var needs = FixedPoint.ToDouble(wanted);
+                var has = FixedPoint.ToDouble(left);
                 return FormattableString.Invariant(
-                    $"it needs {wanted / 1000.0} {name}, and the offer has {left / 1000.0} left");
+                    $"it needs {needs} {name}, and the offer has {has} left");
             }
         }
 

@@ -257,7 +257,7 @@ internal interface ITaskValidationContext
     ResourceSet Available { get; }
 
     /// <summary>All resources of the agent, offered or not.</summary>
-    ResourceSet AgentTotal => Available;
+    ResourceSet AgentTotal { get; }
 
     string PrintAvailable() => Available.Print(Role);
 

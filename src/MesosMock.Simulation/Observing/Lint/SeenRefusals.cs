@@ -222,7 +222,12 @@ internal sealed class SeenRefusals(WatchedFramework framework)
             return ("wrong Mesos-Stream-Id", $"its Mesos-Stream-Id is {sent}", StreamRemedy);
         }
 
-        var text = seen.Reply.Status == 501 ? "not implemented" : Clip(seen.Reply.Body);
+        if (seen.Reply.Status == 501)
+        {
+            return ("not implemented", "it is not implemented", "Do not send this call.");
+        }
+
+        var text = Clip(seen.Reply.Body);
         return (text, text, CallMalformed.UsualRemedy);
     }
 

@@ -7,8 +7,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     private const int FrameworksMax = 3;
     private const int ReasonsMax = 4;
     private const string StreamAdvice = "the response to SUBSCRIBE is an endless RecordIO stream: "
-        + "read it without buffering. Each event is its length, a newline and that many bytes, in "
-        + "the format of the Accept header";
+        + "read it without buffering. Each event is its length, a newline and that many bytes of "
+        + "JSON or protobuf, as the Accept header asks";
 
     // Beside a connected framework, the hint about one that has left is shown for this long.
     private static readonly TimeSpan LeftShownFor = TimeSpan.FromMinutes(1);
@@ -110,7 +110,7 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         }
 
         var isOld = watched.Now - watched.LastStream.EndedAt > LeftShownFor;
-        var text = $"{OfferWords.NameOf(newest)} left without a call; it may not parse RecordIO";
+        var text = $"{OfferWords.NameOf(newest)} left without a call, perhaps at its first event";
         return isOld && Connected.Any() ? [] : [new(text, StreamAdvice)];
     }
 
