@@ -4,6 +4,8 @@ namespace MesosMock.Hosting;
 internal static class DemoCluster
 {
     private const int AgentCount = 5;
+    private const int Cpus = 4;
+    private const int MemPerCpu = 2048;
 
     // A replay passes only after the jobs of its failure have ended, so long jobs slow the tour.
     private static readonly TimeSpan BatchLifeMin = TimeSpan.FromSeconds(4);
@@ -70,12 +72,15 @@ internal static class DemoCluster
 
     private static AgentGroupOptions Shrink(AgentGroupOptions agents, Settings settings)
     {
-        var count = settings.IsLargeDemo ? LargeDemo.AgentCount : AgentCount;
-        var cpus = ValueOf("mesos.resources_cpu_offered") ?? "4";
-        var mem = ValueOf("mesos.resources_mem_offered") ?? "8192";
+        var usualCount = settings.IsLargeDemo ? LargeDemo.AgentCount : AgentCount;
+        var count = settings.IsGiven(SettingsReader.AgentCountKey) ? agents.Count : usualCount;
+        var needed = settings.IsLargeDemo ? LargeDemo.CountCpusNeeded(count) : 0;
+        var usualCpus = Math.Max(Cpus, needed);
+        var cpus = ValueOf("mesos.resources_cpu_offered") ?? $"{usualCpus}";
+        var mem = ValueOf("mesos.resources_mem_offered") ?? $"{usualCpus * MemPerCpu}";
         return agents with
         {
-            Count = settings.IsGiven(SettingsReader.AgentCountKey) ? agents.Count : count,
+            Count = count,
             Resources = $"cpus:{cpus};mem:{mem};disk:100000;ports:[31000-32000]",
         };
 

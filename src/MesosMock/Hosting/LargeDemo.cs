@@ -30,6 +30,14 @@ internal static class LargeDemo
         BatchSlots = BatchSlots,
     };
 
+    /// <summary>The CPUs that each agent needs, so that the work fits without the largest rack.
+    /// A service takes one CPU, and a job at most as much.</summary>
+    public static int CountCpusNeeded(int agents)
+    {
+        var others = Math.Max(1, agents - (int)Math.Ceiling((double)agents / RackCount));
+        return (int)Math.Ceiling((double)(Apps.Sum(app => app.Count) + BatchSlots) / others);
+    }
+
     /// <summary>Divides agents into racks; the first racks take what is left over.</summary>
     public static AgentGroupOptions[] PutIntoRacks(AgentGroupOptions agents)
     {
