@@ -52,12 +52,16 @@ internal static class UnconfirmedTasks
             var left = SpanText.Countdown(at - view.Now);
             var usual = $"unreachable in {left}";
             var whole = back is null ? $"marked {usual}" : $"{usual}, {back}";
-            return [whole, usual, $"noticed in {left}", $"timeout {left}"];
+            string[] wordings = [whole, usual, $"noticed in {left}", $"timeout {left}"];
+            return agent.Status == AgentStatus.Awaited && back is null
+                ? [$"{whole}, by the new master's agent_reregister_timeout", .. wordings]
+                : wordings;
         }
 
         if (back is not null)
         {
-            return [back];
+            var isMissed = IsUnnoticed(agent) && view.HasLeader;
+            return isMissed ? [$"{back}, before the master notices", back] : [back];
         }
 
         if (!IsUnnoticed(agent))

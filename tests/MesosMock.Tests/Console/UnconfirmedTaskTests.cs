@@ -41,6 +41,27 @@ public sealed class UnconfirmedTaskTests
     }
 
     [Fact]
+    public void A_failover_ends_the_old_masters_countdown_and_the_console_names_the_new_one()
+    {
+        var console = new BoardConsole(new(agents: 2), 200, 50).Act(Kill);
+
+        Assert.DoesNotContain("unreachable in 0:", console.Act("master failover", 1).Screen);
+        Assert.Matches(
+            @"in 9:\d\d, by the new master's agent_reregister_timeout",
+            console.Wait(20).Press("3 Down").Screen);
+    }
+
+    [Fact]
+    public void The_console_says_that_an_agent_returns_before_the_master_notices()
+    {
+        var console = new BoardConsole(new(agents: 2), 110, 24);
+
+        console.Act("agents partition agent(S1) --detect 60s --return-after 20s");
+
+        Assert.Contains("back in 0:18, before the master notices", console.Press("3 Down").Screen);
+    }
+
+    [Fact]
     public void An_agent_that_returns_in_time_is_not_said_to_become_unreachable()
     {
         var console = new PlayedConsole(120, 35);

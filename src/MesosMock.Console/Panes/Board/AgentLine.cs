@@ -54,6 +54,8 @@ internal sealed class AgentLine(
         DrawOffers(before: MarkOf(BoardTarget.Of(agent, BoardKind.Offers)));
         if (!TryDrawNames())
         {
+            // Without the place of an offer, the symbols would touch the words of the trouble.
+            PutGap(agent.MayHaveOffers || Room <= _tasks.Total ? 0 : 1);
             DrawSymbols();
         }
 

@@ -313,7 +313,9 @@ internal sealed class StoryCause(Simulator simulator)
 
     private static PlannedStep? FindDetection(List<(Agent Agent, AgentOutage Outage)> outages)
     {
-        var first = outages.Where(pair => pair.Agent.Tasks.Count > 0)
+        // A new master does not ping the agents that it awaits; it has a timeout of its own.
+        var first = outages
+            .Where(pair => pair.Agent is { Tasks.Count: > 0, Status: not AgentStatus.Awaited })
             .Select(pair => pair.Outage.Detection)
             .Min(timer => timer is { IsWaiting: true } ? timer.Due : (Instant?)null);
         if (first is null)
