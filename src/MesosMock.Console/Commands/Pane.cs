@@ -80,7 +80,7 @@ internal abstract class Pane(char number, string title)
         title.Equals(name, StringComparison.OrdinalIgnoreCase) || name == $"{number}";
 
     /// <summary>The rows that the pane needs at the top of a screen that it shares.</summary>
-    public virtual int CountRowsNeeded(BoardRoom room) => room.RowsShared;
+    public virtual BoardNeed FindNeed(BoardRoom room) => new(room.RowsShared, HasChart: false);
 
     /// <summary>Updates counters that are needed even while the pane is hidden.</summary>
     public virtual void Watch(ClusterView view)

@@ -98,8 +98,9 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
         }
 
         var rowsAbovePair = panes.Height - PairRowsMin;
-        var needed = deck.Board.CountRowsNeeded(new(body.Width, rowsAbovePair, panes.Height));
-        var boardRows = needed + CountChartRows(spare: panes.Height - needed);
+        var need = deck.Board.FindNeed(new(body.Width, rowsAbovePair, panes.Height));
+        var chartRows = need.HasChart ? 0 : CountChartRows(spare: panes.Height - need.Rows);
+        var boardRows = Math.Max(need.Rows + chartRows, panes.Height - PairRowsMax);
         if (deck.HasOtherList && isLarge)
         {
             var (top, below) = SplitRows(body, Math.Max(body.Height - boardRows, ListRowsMin));
@@ -120,7 +121,7 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
     private static int CountChartRows(int spare)
     {
         var rows = Math.Min(spare - PairRowsBeforeChart, ChartRowsMax);
-        return rows < ChartRowsMin ? 0 : Math.Max(rows, spare - PairRowsMax);
+        return rows < ChartRowsMin ? 0 : rows;
     }
 
     private static int PanelRowsOf(int height, bool isOnBoard, int summaryRows)
@@ -161,3 +162,7 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
 /// <param name="RowsShared">The most rows that leave room for Offers and Ratios.</param>
 /// <param name="RowsAlone">The rows if those give way.</param>
 internal readonly record struct BoardRoom(int Width, int RowsShared, int RowsAlone);
+
+/// <param name="Rows">The rows that the board's agents need, with the frame.</param>
+/// <param name="HasChart">Whether the chart fits into those rows, too.</param>
+internal readonly record struct BoardNeed(int Rows, bool HasChart);

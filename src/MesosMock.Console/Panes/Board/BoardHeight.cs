@@ -14,7 +14,7 @@ internal sealed class BoardHeight(BoardHead head)
     private const int RowsOfStart = 12;
 
     // From these sizes on, more rows for the board would tell little more about an agent.
-    private const int GoodRowWidth = 42;
+    private const int GoodRowWidth = 38;
     private const int GoodCardWidth = 19;
     private const int GoodCardHeight = 8;
 
@@ -24,44 +24,47 @@ internal sealed class BoardHeight(BoardHead head)
 
     private (int Agents, Grouping? Request, BoardRoom Room)? _chosenFor;
     private int _headRows;
-    private int _rows;
+    private BoardNeed _need;
 
     /// <summary>The rows stay until the terminal, the number of agents or the user's groups
     /// change. A further framework's line gets a row only if the agents would otherwise be drawn
     /// smaller.</summary>
-    public int Choose(BoardRoom room, BoardScope scope, ClusterView? view)
+    public BoardNeed Choose(BoardRoom room, BoardScope scope, ClusterView? view)
     {
         if (view is null || scope.AllAgents is [])
         {
-            return RowsOfStart;
+            return new(RowsOfStart, HasChart: false);
         }
 
         var input = (scope.AllAgents.Count, scope.RequestForAll, room);
         var headRows = head.CountRows(InsideOf(room.RowsAlone), view);
         if (_chosenFor == input && _headRows == headRows)
         {
-            return _rows;
+            return _need;
         }
 
         BoardAgent[] agents = [.. scope.AllAgents];
         var grouping = scope.RequestForAll ?? scope.FindUsualGrouping(agents);
         var rows = FindRows(room, Arrange);
-        if (_chosenFor != input || Arrange(rows).Size < Arrange(_rows).Size)
+        if (_chosenFor != input || Arrange(rows).Size < Arrange(_need.Rows).Size)
         {
-            _rows = rows;
+            var chart = ChartRoom.Arrange(agents, grouping, RoomOfAgents(rows)).Chart;
+            _need = new(rows, HasChart: !chart.IsEmpty);
         }
 
         _chosenFor = input;
         _headRows = headRows;
-        return _rows;
+        return _need;
 
         Size InsideOf(int height) => new(room.Width - FrameSize, height - FrameSize);
 
-        BoardLayout Arrange(int height)
+        BoardLayout Arrange(int height) => BoardLayout.Of(agents, grouping, RoomOfAgents(height));
+
+        Rectangle RoomOfAgents(int height)
         {
             var inside = InsideOf(height);
             var top = head.CountRows(inside, view);
-            return BoardLayout.Of(agents, grouping, new(0, top, inside.Width, inside.Height - top));
+            return new(0, top, inside.Width, inside.Height - top);
         }
     }
 

@@ -91,7 +91,7 @@ internal sealed class BoardPane : Pane
     public override bool IsCalled(string name) =>
         base.IsCalled(name) || name.Equals("overview", StringComparison.OrdinalIgnoreCase);
 
-    public override int CountRowsNeeded(BoardRoom room) => _height.Choose(room, _scope, _view);
+    public override BoardNeed FindNeed(BoardRoom room) => _height.Choose(room, _scope, _view);
 
     public override void Watch(ClusterView view)
     {
