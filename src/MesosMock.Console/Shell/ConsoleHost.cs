@@ -23,6 +23,9 @@ internal sealed class ConsoleHost : IDisposable
 
     // For this time after a key, more keys or a double click are likely.
     private static readonly TimeSpan BusyTime = TimeSpan.FromSeconds(1);
+
+    // The pause between two turns in that time. With 10 ms, keys were a tenth slower to show.
+    private static readonly TimeSpan BusyTurnTime = TimeSpan.FromMilliseconds(3);
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMilliseconds(100);
 
     // Without input or changes, only expiring messages and clocks need a new frame.
@@ -377,7 +380,11 @@ internal sealed class ConsoleHost : IDisposable
         }
 
         var awaitsView = _viewsWanted > 0 && _views?.RestsFor(IdleTimeMax) != true;
-        if (awaitsView || _time.GetElapsedTime(_lastInputAt) < BusyTime)
+        if (_time.GetElapsedTime(_lastInputAt) < BusyTime)
+        {
+            Thread.Sleep(BusyTurnTime);
+        }
+        else if (awaitsView)
         {
             Thread.Sleep(ITerminalKeeper.TurnInterval / 2);
         }
