@@ -125,8 +125,9 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
     /// <summary>Adds a sent event or an answered call to the traffic log.</summary>
     public void Add(TrafficRecord record)
     {
-        Interlocked.Add(ref _bytesThisSecond, record.Size);
-        if (_isFloodOfBytes && record.Size > MessageBytesOfFloodMax)
+        var size = Math.Max(record.CountMessageBytes(), record.Body.Length);
+        Interlocked.Add(ref _bytesThisSecond, size);
+        if (_isFloodOfBytes && size > MessageBytesOfFloodMax)
         {
             _missed.Add();
         }

@@ -78,6 +78,10 @@ public sealed record TrafficRecord
     /// <summary>What is wrong with a call; null if the server has noted nothing.</summary>
     internal RequestNote? Note { get; init; }
 
+    /// <summary>The size of <see cref="Message"/>; 0 without one. <see cref="Size"/> may then be a
+    /// number that the client has only announced.</summary>
+    internal int CountMessageBytes() => Message is null ? 0 : Size;
+
     /// <summary>About how much memory the record keeps alive.</summary>
     internal long CountBytes()
     {
@@ -87,7 +91,7 @@ public sealed record TrafficRecord
             characters += Headers[i].Key.Length + Headers[i].Value.Length;
         }
 
-        return (long)Size + Body.Length + (sizeof(char) * characters);
+        return (long)CountMessageBytes() + Body.Length + (sizeof(char) * characters);
     }
 }
 

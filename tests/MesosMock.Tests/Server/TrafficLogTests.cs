@@ -76,10 +76,9 @@ public sealed class TrafficLogTests
     public void The_traffic_log_evicts_old_messages_at_its_byte_limit()
     {
         var log = new TrafficLog(new FakeTimeProvider());
-        for (var i = 0; i < 5; i++)
-        {
-            log.Add(new TrafficRecord { Size = (int)(TrafficLog.BytesMax / 2) });
-        }
+        log.Watch();
+
+        SendMany(log, 5, size: (int)(TrafficLog.BytesMax / 2));
 
         Assert.Equal([4L, 5L], log.Read(0).Select(record => record.Sequence));
     }
@@ -188,13 +187,29 @@ public sealed class TrafficLogTests
         Assert.Equal(mebibytes + 2, log.Totals.Messages);
     }
 
+    [Fact]
+    public void A_size_that_was_only_announced_drops_no_message_and_is_no_flood()
+    {
+        var time = new FakeTimeProvider();
+        var log = new TrafficLog(time);
+        log.Watch();
+        SendMany(log, 1);
+
+        log.Add(new TrafficRecord { IsCall = true, Size = 40_000_000 });
+        time.Advance(TimeSpan.FromSeconds(1));
+        SendMany(log, 1, size: 1 << 20);
+
+        Assert.Equal([0, 40_000_000, 1 << 20], log.Read(0).Select(record => record.Size));
+    }
+
     private static void SendMany(TrafficLog log, int count, int size = 0)
     {
         for (var i = 0; i < count; i++)
         {
             if (log.TryReserveEvent())
             {
-                log.Add(new TrafficRecord { Size = size });
+                var message = new TrafficMessage.ToScheduler(new());
+                log.Add(new TrafficRecord { Size = size, Message = message });
             }
         }
     }

@@ -78,8 +78,12 @@ public sealed class RemoteSourcesTests
         TrafficMissed = missed,
         Traffic =
         [
-            .. Enumerable.Range(1, messages)
-                .Select(number => new TrafficRecord { Sequence = number, Size = size }),
+            .. Enumerable.Range(1, messages).Select(number => new TrafficRecord
+            {
+                Sequence = number,
+                Size = size,
+                Message = new TrafficMessage.ToScheduler(new()),
+            }),
         ],
     };
 }
