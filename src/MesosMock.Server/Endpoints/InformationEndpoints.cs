@@ -194,19 +194,26 @@ internal sealed class UnknownPathEndpoint(RequestNotes notes)
 {
     private static readonly string[] OldDriverPrefixes = ["mesos.internal.", "mesos.scheduler."];
 
+    /// <returns>The name of the old driver's message; null for any other request.</returns>
+    public static string? FindOldDriverMessage(HttpRequest request)
+    {
+        var path = request.Path.Value ?? "";
+        var name = path[(path.LastIndexOf('/') + 1)..];
+        var isOldDriver = request.Method == HttpMethods.Post
+            && OldDriverPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
+        return isOldDriver ? name : null;
+    }
+
     public Task HandleAsync(HttpContext context)
     {
-        var path = context.Request.Path.Value ?? "";
-        var name = path[(path.LastIndexOf('/') + 1)..];
-        var isOldDriver = context.Request.Method == HttpMethods.Post
-            && OldDriverPrefixes.Any(prefix => name.StartsWith(prefix, StringComparison.Ordinal));
-        if (!isOldDriver)
+        if (FindOldDriverMessage(context.Request) is not { } name)
         {
             return PlainResponse.SendNotFound(context);
         }
 
+        var peer = $"{context.Connection.RemoteIpAddress}:{context.Connection.RemotePort}";
         var sender = new Sender(context.Connection.RemoteIpAddress);
-        context.Features.Set(notes.AddRefusal(RequestMistake.OldDriver, sender));
+        context.Features.Set(notes.AddRefusal(RequestMistake.OfOldDriver(name, peer), sender));
 
         // 3rdparty/libprocess/src/process.cpp, ProcessManager::handle: a POST whose headers mark it
         // as a libprocess message is accepted, any other is a request for an unknown path.

@@ -28,16 +28,7 @@ internal sealed class RequestWatch(EndpointServices services)
         await Task.Yield();
         services.Traffic.Begin(context, body);
         var sketch = CallSketch.Of(body.Head);
-        if (endpoint.Row.Path != SchedulerEndpoint.Path)
-        {
-            NoteIfAstray(context, sketch, endpoint.Row.Path == OperatorEndpoint.Path);
-        }
-        else if (sketch.Type is not null || !IsBrowser(context))
-        {
-            var mistake = RequestMistake.OfMethod(context.Request.Method);
-            NoteRefusal(context, sketch, mistake, StatusCodes.Status405MethodNotAllowed);
-        }
-
+        NotePathOrMethod(endpoint.Row, context, sketch);
         await endpoint.HandleAsync(context);
         var status = context.Response.StatusCode;
         var isRefused = status >= StatusCodes.Status400BadRequest;
@@ -116,6 +107,26 @@ internal sealed class RequestWatch(EndpointServices services)
     // Some clients send other calls before they have subscribed, which harms nobody.
     private static bool MayBeSubscribe(CallSketch sketch, string? streamId) =>
         sketch.Type == CallType.Subscribe || (sketch.Type is null && streamId is null);
+
+    private void NotePathOrMethod(EndpointRow endpoint, HttpContext context, CallSketch sketch)
+    {
+        // The old driver has a note of its own, since another path would not help it.
+        if (endpoint == EndpointTable.Unknown
+            && UnknownPathEndpoint.FindOldDriverMessage(context.Request) is not null)
+        {
+            return;
+        }
+
+        if (endpoint.Path != SchedulerEndpoint.Path)
+        {
+            NoteIfAstray(context, sketch, endpoint.Path == OperatorEndpoint.Path);
+        }
+        else if (sketch.Type is not null || !IsBrowser(context))
+        {
+            var mistake = RequestMistake.OfMethod(context.Request.Method);
+            NoteRefusal(context, sketch, mistake, StatusCodes.Status405MethodNotAllowed);
+        }
+    }
 
     private void NoteIfAstray(HttpContext context, CallSketch sketch, bool isOperatorApi)
     {

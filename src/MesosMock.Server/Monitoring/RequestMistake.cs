@@ -49,11 +49,6 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
     public static RequestMistake Http2 { get; } =
         new(RequestFlaw.Http2, "a client began HTTP/2, which Mesos does not speak", "use HTTP/1.1");
 
-    public static RequestMistake OldDriver { get; } = new(
-        RequestFlaw.OldDriver,
-        "this framework speaks v0 (the old driver)",
-        $"use the v1 HTTP API at {SchedulerPath}");
-
     public static RequestMistake StreamId { get; } = new(
         RequestFlaw.StreamId,
         "it has a Mesos-Stream-Id",
@@ -71,8 +66,19 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
     /// It is never a client's text.</summary>
     public string Topic { get; init; } = "";
 
+    /// <summary>What the log has before the cause; it may differ with each try.</summary>
+    public string LogPrefix { get; init; } = "";
+
     /// <summary>Whether the code that has found the mistake logs it, too.</summary>
     public bool HasOwnLog => Kind is RequestFlaw.Handshake or RequestFlaw.Credentials;
+
+    public static RequestMistake OfOldDriver(string message, string peer) => new(
+        RequestFlaw.OldDriver,
+        "this framework speaks v0 (the old driver)",
+        $"use the v1 HTTP API at {SchedulerPath}")
+    {
+        LogPrefix = $"{Clean(message, SentenceLengthMax)} from {peer}: ",
+    };
 
     public static RequestMistake OfHandshake(string cause, string remedy) =>
         new(RequestFlaw.Handshake, $"TLS with a client failed: {cause}", Clean(remedy, 200));

@@ -176,7 +176,7 @@ internal sealed class RequestNotes(StreamHub hub, ILogger logger, TimeProvider t
         {
             var isHarmless = note.Kind == RequestNoteKind.Unknown;
             var level = isHarmless ? LogLevel.Information : LogLevel.Warning;
-            logger.RequestIsWrong(level, note.Cause, note.Remedy);
+            logger.RequestIsWrong(level, mistake.LogPrefix + note.Cause, note.Remedy);
         }
 
         return note.FullText;

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Text;
 using MesosMock.EndToEndTests.Production;
+using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Server.Monitoring;
 
 namespace MesosMock.EndToEndTests.Http;
@@ -311,8 +312,30 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.StartsWith(Subscribe, Encoding.UTF8.GetString(call.Body.Span));
     }
 
+    [Fact]
+    public async Task The_SUBSCRIBE_of_the_old_driver_gets_one_note_and_is_logged_with_its_peer()
+    {
+        using var connection = new RawConnection(Port);
+        var body = ToProtobuf(Subscribe);
+
+        connection.Send("POST", "/master/mesos.scheduler.Call", body, "Libprocess-From: s@h:1");
+
+        Assert.Equal(202, (await connection.ReadResponseAsync()).Status);
+        Assert.StartsWith("this framework speaks v0", await ReadNoteAsync());
+        Assert.Matches(
+            @"\Amesos\.scheduler\.Call from 127\.0\.0\.1:\d+: this framework speaks v0",
+            Assert.Single(_log.Lines));
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
+
+    private static byte[] ToProtobuf(string json)
+    {
+        var bytes = Encoding.UTF8.GetBytes(json);
+        Assert.True(WireCodec.TryRead<Call>(bytes, WireFormat.Json, out var call, out _));
+        return new TrafficMessage.OfScheduler(call).Encode(WireFormat.Protobuf);
+    }
 
     private async Task<int> PostAsync(string path, string body, params string[] headers) =>
         (await RawConnection.AskAsync(Port, "POST", path, body, headers)).Status;
