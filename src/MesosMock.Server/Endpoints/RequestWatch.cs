@@ -26,8 +26,17 @@ internal sealed class RequestWatch(EndpointServices services)
 
         // Leave the socket's thread, which writing a long response would block.
         await Task.Yield();
-        services.Traffic.Begin(context, body);
         var sketch = CallSketch.Of(body.Head);
+        if (sketch.IsSchedulerCall
+            || endpoint.Row.Path is SchedulerEndpoint.Path or OperatorEndpoint.Path)
+        {
+            services.Traffic.Begin(context, body);
+        }
+        else
+        {
+            services.Traffic.BeginForeign(context, body.Size);
+        }
+
         NotePathOrMethod(endpoint.Row, context, sketch);
         await endpoint.HandleAsync(context);
         var status = context.Response.StatusCode;
@@ -132,8 +141,7 @@ internal sealed class RequestWatch(EndpointServices services)
     {
         // Both APIs have SUBSCRIBE and TEARDOWN, but only a scheduler's calls name a framework.
         var isOfScheduler = sketch.Subscribes
-            || (sketch is { Type: not null, FrameworkId: not null }
-                && SchedulerEndpoint.StreamIdOf(context) is not null);
+            || (sketch.IsSchedulerCall && SchedulerEndpoint.StreamIdOf(context) is not null);
         if (isOfScheduler)
         {
             var sender = FindSender(context, sketch);

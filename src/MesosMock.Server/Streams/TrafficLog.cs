@@ -168,6 +168,17 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         }
     }
 
+    /// <summary>Keeps only the method, the path and the size of a request that may be meant for
+    /// another server, since the rest may hold a password.</summary>
+    public void BeginForeign(HttpContext context, int size)
+    {
+        if (_isOn)
+        {
+            Begin(context, new UnreadBody([], size));
+            context.Features.Set(ForeignRequest.Mark);
+        }
+    }
+
     /// <summary>Keeps more of a body from which the parsed call differs.</summary>
     public static void KeepMore(HttpContext context, byte[] head)
     {
@@ -226,6 +237,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         }
 
         var pending = context.Features.Get<PendingCall>()!; // a reserved call has one
+        var isForeign = context.Features.Get<ForeignRequest>() is not null;
+        var target = RequestPath.TargetOf(context);
 
         Add(new TrafficRecord
         {
@@ -238,12 +251,12 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             Status = reply.Status,
             Answer = reply.Body,
             Latency = time.GetElapsedTime(pending.Start),
-            Headers = ListHeaders(context.Request.Headers),
+            Headers = isForeign ? [] : ListHeaders(context.Request.Headers),
             Body = pending.Head,
             Message = message,
             Interference = interference,
             Method = context.Request.Method,
-            Target = RequestPath.TargetOf(context),
+            Target = isForeign ? target.Split('?', '#')[0] : target,
             Note = context.Features.Get<RequestNote>(),
         });
     }
@@ -411,6 +424,12 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 /// <param name="Size">The size of the call's body in bytes.</param>
 /// <param name="Head">The first bytes of the call's body.</param>
 internal sealed record PendingCall(long Start, WireFormat Format, int Size, byte[] Head);
+
+/// <summary>Marks a request whose query and headers the traffic log leaves out.</summary>
+internal sealed class ForeignRequest
+{
+    public static ForeignRequest Mark { get; } = new();
+}
 
 /// <summary>A counter for many concurrent threads. Each processor has its own count, far from the
 /// others in memory, to avoid contention.</summary>

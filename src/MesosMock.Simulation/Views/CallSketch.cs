@@ -24,6 +24,10 @@ internal sealed record CallSketch
     /// <summary>Null if the body resembles no call of a scheduler.</summary>
     public CallType? Type => Subscribes ? CallType.Subscribe : FindType();
 
+    /// <summary>Whether the body is surely a scheduler's call. A type alone is not enough, since
+    /// other APIs have types such as "message", too.</summary>
+    public bool IsSchedulerCall => Subscribes || (Type is not null && FrameworkId is not null);
+
     public static CallSketch Of(ReadOnlySpan<byte> body)
     {
         if (FormatOf(body) == WireFormat.Json)

@@ -327,6 +327,20 @@ public sealed class RequestNoteTests : IAsyncLifetime
             Assert.Single(_log.Lines));
     }
 
+    [Theory]
+    [InlineData("/login", "user=u&password=secret")]
+    [InlineData("/", """{"type":"message","password":"secret"}""")]
+    public async Task Traffic_keeps_only_the_method_the_path_and_the_size_of_a_foreign_request(
+        string path, string body)
+    {
+        await PostAsync($"{path}?token=secret", body, Json, "X-Api-Key: secret");
+
+        var call = await AwaitCallAsync();
+        Assert.Equal(("POST", path, body.Length), (call.Method, call.Target, call.Size));
+        Assert.True(call.Body.IsEmpty);
+        Assert.Empty(call.Headers);
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
 
