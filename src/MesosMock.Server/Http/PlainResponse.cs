@@ -141,13 +141,7 @@ internal static class CorruptedResponse
         var delay = Task.Delay(span, time, context.RequestAborted);
         var master = MasterLifetime.Of(context);
         await Task.WhenAny(delay, master?.Ended ?? delay);
-        if (master is { IsOver: true })
-        {
-            context.Abort();
-            return false;
-        }
-
-        return delay.IsCompletedSuccessfully;
+        return !MasterLifetime.AbortIfOver(context) && delay.IsCompletedSuccessfully;
     }
 }
 

@@ -28,10 +28,9 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
     public async ValueTask<RecordBuffer> ReadAsync(HttpContext context)
     {
         var body = await CollectAsync(context);
-        if (MasterLifetime.Of(context) is { IsOver: true })
+        if (MasterLifetime.AbortIfOver(context))
         {
             body.Dispose();
-            context.Abort();
             throw new IOException("The master has ended while the body arrived.");
         }
 

@@ -16,7 +16,8 @@ internal sealed record UnreadBody(byte[] Head, int Size)
     public static bool Exists(HttpRequest request) =>
         request.ContentLength > 0 || request.Headers.TransferEncoding.Count > 0;
 
-    /// <summary>Looks at a body without consuming it.</summary>
+    /// <summary>Looks at a body without consuming it. If the master ends meanwhile, the connection
+    /// breaks, so no answer is sent.</summary>
     public static async ValueTask<UnreadBody> PeekAsync(HttpContext context, int bytesMax)
     {
         // Reading would send "100 Continue", which is not part of the answer.
@@ -33,6 +34,7 @@ internal sealed record UnreadBody(byte[] Head, int Size)
             var head = bytes.Slice(0, Math.Min(bytes.Length, bytesMax)).ToArray();
             var size = Math.Min(request.ContentLength ?? bytes.Length, int.MaxValue);
             reader.AdvanceTo(bytes.Start);
+            MasterLifetime.AbortIfOver(context);
             return new(head, (int)size);
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)

@@ -24,5 +24,19 @@ internal sealed class MasterLifetime
     /// <returns>Null for a request to an agent or to the control API.</returns>
     public static MasterLifetime? Of(HttpContext context) => context.Features.Get<MasterLifetime>();
 
+    /// <summary>Breaks the connection of a request whose master has ended. Call it after each wait.
+    /// </summary>
+    /// <returns>Whether the master has ended.</returns>
+    public static bool AbortIfOver(HttpContext context)
+    {
+        if (Of(context) is not { IsOver: true })
+        {
+            return false;
+        }
+
+        context.Abort();
+        return true;
+    }
+
     public void End() => _ended.SetResult();
 }
