@@ -55,8 +55,10 @@ internal static class StartPanel
             : [DescribeProcess(scheduler, context)];
         List<ToneText> lines = [.. head];
 
-        // A refused request stands above these rows, and is better than any guess.
-        if (!context.View.RequestNotes.Any(note => note.Kind == RequestNoteKind.Refused))
+        // The note on a refused request stands above these rows.
+        var isTold = scheduler.IsCauseRefusal
+            && context.View.RequestNotes.Any(note => note.Kind == RequestNoteKind.Refused);
+        if (!isTold)
         {
             var advice = ToneText.Of(Tone.Text, $"  likely cause: {cause}");
             lines.AddRange(advice.Wrap(size.Width, fitter.Wrap));

@@ -213,13 +213,13 @@ internal sealed class SchedulerProcess(
     }
 
     /// <inheritdoc cref="SchedulerView.LikelyCause"/>
-    public void ShowCause(string? cause)
+    public void ShowCause(string? cause, bool isRefusal)
     {
         lock (_lock)
         {
             if (_view.LikelyCause != cause)
             {
-                _view = _view with { LikelyCause = cause };
+                _view = _view with { LikelyCause = cause, IsCauseRefusal = isRefusal };
             }
         }
     }

@@ -25,6 +25,9 @@ internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string>
     /// <summary>The likely cause with its remedy; null if only the output can tell.</summary>
     public string? LikelyCause { get; init; }
 
+    /// <inheritdoc cref="SchedulerView.IsCauseRefusal"/>
+    public bool IsCauseRefusal { get; init; }
+
     /// <summary>Whether the process has failed. After exit code 0, a launcher may have left the
     /// framework running.</summary>
     public bool HasCrashed => ExitCode is not (null or 0);
@@ -52,7 +55,12 @@ internal sealed partial record StartTrouble(int? ExitCode, IReadOnlyList<string>
             return facts.MayCrashAtStarting ? trouble with { LikelyCause = SentStarting } : null;
         }
 
-        var cause = FindProgramProblem(plan, facts) ?? facts.Refusal;
+        var cause = FindProgramProblem(plan, facts);
+        if (cause is null && facts.Refusal is { } refusal)
+        {
+            return trouble with { LikelyCause = refusal, IsCauseRefusal = true };
+        }
+
         if (cause is null && (facts.MayBeHeldUp || plan.History.HasSubscribed))
         {
             // The command is known to work, or the test has broken the cluster on purpose.

@@ -58,7 +58,7 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
         lock (_lock)
         {
             var trouble = Find();
-            process.ShowCause(trouble?.LikelyCause);
+            process.ShowCause(trouble?.LikelyCause, trouble is { IsCauseRefusal: true });
             if (trouble is not null && plan.History.TryAdd(trouble))
             {
                 plan.OnStartTrouble?.Invoke(trouble);

@@ -15,6 +15,7 @@ internal static class SchedulerCopies
             Prompt = codec.TextOrNull(source?.Prompt),
             LikelyCause = codec.TextOrNull(source?.LikelyCause),
             IsSuspended = codec.Flag(source?.IsSuspended),
+            IsCauseRefusal = codec.Flag(source?.IsCauseRefusal),
         };
 
     public static FrameworkFlags CopyFlags(ViewCodec codec, FrameworkFlags? source) => new(

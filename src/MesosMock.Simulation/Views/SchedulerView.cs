@@ -31,6 +31,10 @@ internal sealed record SchedulerView(string Command)
     /// <summary>Whether a signal or a debugger has stopped the process, and not the mock.</summary>
     public bool IsSuspended { get; init; }
 
+    /// <summary>Whether <see cref="LikelyCause"/> is a request that the master has refused.
+    /// </summary>
+    public bool IsCauseRefusal { get; init; }
+
     /// <summary>Whether the process stays stopped until somebody resumes or restarts it.</summary>
     public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
 }

@@ -46,15 +46,23 @@ public sealed class RequestNoteScreenTests : IDisposable
     }
 
     [Fact]
-    public void A_refusal_replaces_the_guess_why_a_process_has_exited()
+    public void A_refusal_is_not_repeated_as_the_cause_of_an_exit()
     {
-        ShowProcess(Crashed with { LikelyCause = "a guess" });
-        Assert.Contains("likely cause: a guess", Show());
+        ShowProcess(Crashed with { LikelyCause = "the refusal", IsCauseRefusal = true });
+        Assert.Contains("likely cause: the refusal", Show());
 
         var screen = Show(Refusal);
 
         Assert.Matches("(?s)no charset.*exited with code 134", screen);
-        Assert.DoesNotContain("a guess", screen);
+        Assert.DoesNotContain("the refusal", screen);
+    }
+
+    [Fact]
+    public void A_refusal_does_not_hide_another_cause_of_an_exit()
+    {
+        ShowProcess(Crashed with { LikelyCause = "its port is in use" });
+
+        Assert.Matches("(?s)no charset.*likely cause: its port is in use", Show(Refusal));
     }
 
     [Fact]

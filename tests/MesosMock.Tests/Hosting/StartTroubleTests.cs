@@ -106,6 +106,17 @@ public sealed class StartTroubleTests
         var trouble = StartTrouble.Find(_plan, Waiting with { Refusal = "wrong password" });
 
         Assert.Equal("wrong password", trouble?.LikelyCause);
+        Assert.True(trouble?.IsCauseRefusal);
+    }
+
+    [Theory]
+    [InlineData(127, "")]
+    [InlineData(1, "address already in use")]
+    public void A_refusal_gives_way_to_a_cause_that_the_process_shows(int exitCode, string line)
+    {
+        var facts = new StartFacts(exitCode, TimeSpan.Zero, [line]) { Refusal = "wrong password" };
+
+        Assert.False(StartTrouble.Find(_plan, facts)?.IsCauseRefusal);
     }
 
     [Fact]
