@@ -68,15 +68,15 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 
     private static IEnumerable<RequestNote> FindNotes(ClusterView view, RequestNoteKind kind) =>
         view.RequestNotes.Where(note => note.Kind == kind)
-            .OrderByDescending(note => note.IsAboutOffers);
+            .OrderByDescending(note => note.Symptom);
 
-    /// <summary>Whether a framework has misspelt its answer to offers. The usual advice about
-    /// offers then misleads, since the master has not seen what the framework meant.</summary>
-    private static bool HasMisspeltAnswer(ClusterView view, string? frameworkId) =>
-        frameworkId is not null
+    /// <summary>Whether a framework's misspelt answer to offers causes a symptom.</summary>
+    private static bool IsExplained(ClusterView view, string? frameworkId, OfferSymptom symptom) =>
+        symptom != OfferSymptom.None
+        && frameworkId is not null
         && view.FindFramework(new(frameworkId))?.StreamId is { } stream
         && FindNotes(view, RequestNoteKind.Misspelt)
-            .Any(note => note.IsAboutOffers && note.StreamId == stream);
+            .Any(note => note.Symptom == symptom && note.StreamId == stream);
 
     /// <summary>The remedy has a row of its own, unless all fits into one.</summary>
     private List<ToneText> WriteNote(RequestNote note, int width)
@@ -100,7 +100,7 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 
     private IEnumerable<ToneText> WriteLaunchReasons(ClusterView view, int width) =>
         (view.OfferReport?.Warnings ?? [])
-        .Where(note => note.Advice is "" || !HasMisspeltAnswer(view, note.FrameworkId))
+        .Where(note => !IsExplained(view, note.FrameworkId, note.Symptom))
         .SelectMany(note => new TextLine()
             .Add(Tone.Changing, note.Text)
             .Add(Tone.Text, note.Advice is "" ? "" : $"; {note.Advice}")
@@ -161,7 +161,7 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 
             // Show the advice for the longest overdue call, which usually helps most.
             var misleads = wait.Kind == WaitKind.AnswerOffers
-                && HasMisspeltAnswer(view, wait.FrameworkId.Value);
+                && IsExplained(view, wait.FrameworkId.Value, OfferSymptom.Unanswered);
             if (wait == waits[0] && !misleads)
             {
                 foreach (var line in fitter.Wrap(WaitWords.Advise(wait, view.Now), width - 2))

@@ -164,9 +164,7 @@ internal sealed class RequestWatch(EndpointServices services)
         HttpContext context, RequestMistake ignored, CallType? type, string name, string streamId)
     {
         var mistake = ignored.In(RequestMistake.NameCall(type, name));
-        var isAboutOffers = type is CallType.Accept or CallType.Decline;
-        var note = Notes.AddIgnored(mistake, SenderOf(context, name), streamId, isAboutOffers);
-        context.Features.Set(note);
+        context.Features.Set(Notes.AddIgnored(mistake, SenderOf(context, name), streamId));
     }
 
     private Sender FindSender(HttpContext context, CallSketch sketch) => SenderOf(

@@ -66,6 +66,9 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
     /// It is never a client's text.</summary>
     public string Topic { get; init; } = "";
 
+    /// <inheritdoc cref="RequestNote.Symptom"/>
+    public OfferSymptom Symptom { get; init; }
+
     /// <summary>What the log has before the cause; it may differ with each try.</summary>
     public string LogPrefix { get; init; } = "";
 
@@ -161,6 +164,7 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
     {
         var misspelt = names.Select(name => (Name: name, Right: FindRightName(name)))
             .Where(pair => pair.Right is not null)
+            .OrderByDescending(pair => FindSymptom(pair.Name.Field, pair.Right))
             .Take(NamesMax)
             .ToArray();
         if (misspelt is [var first, ..])
@@ -170,6 +174,7 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
             return new(RequestFlaw.Misspelt, $"ignored {given}", $"did you mean {right}?")
             {
                 Topic = first.Right!, // only those with a right name are left
+                Symptom = FindSymptom(first.Name.Field, first.Right),
             };
         }
 
@@ -218,6 +223,17 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
             WireNames.OldAgentWord, "agent", StringComparison.OrdinalIgnoreCase);
         return NearestName.Find(given, name.Candidates);
     }
+
+    /// <param name="field">The field whose value has the misspelt name.</param>
+    /// <param name="right">The name that was meant.</param>
+    private static OfferSymptom FindSymptom(string field, string? right) => (field, right) switch
+    {
+        ("", "accept" or "decline") or ("accept" or "decline", "offer_ids") =>
+            OfferSymptom.Unanswered,
+        ("accept", "operations") or ("operations", not "id") or ("launch", "task_infos")
+            or ("task_group", "tasks") => OfferSymptom.Filtered,
+        _ => OfferSymptom.None,
+    };
 
     private static string AdviseOn(FieldDescriptor field)
     {

@@ -83,15 +83,14 @@ internal sealed class RequestNotes(StreamHub hub, ILogger logger, TimeProvider t
 
     /// <summary>Notes names that the master has ignored in a call of a subscribed framework.
     /// </summary>
-    public RequestNote AddIgnored(
-        RequestMistake mistake, Sender sender, string streamId, bool isAboutOffers)
+    public RequestNote AddIgnored(RequestMistake mistake, Sender sender, string streamId)
     {
         var isMisspelt = mistake.Kind == RequestFlaw.Misspelt;
         var kind = isMisspelt ? RequestNoteKind.Misspelt : RequestNoteKind.Unknown;
         var note = new RequestNote(kind, mistake.Cause, mistake.Remedy)
         {
             StreamId = streamId,
-            IsAboutOffers = isAboutOffers,
+            Symptom = mistake.Symptom,
         };
         lock (_lock)
         {

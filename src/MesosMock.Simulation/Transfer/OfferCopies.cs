@@ -29,6 +29,7 @@ internal static class OfferCopies
         codec.Text(source?.Advice))
     {
         FrameworkId = codec.TextOrNull(source?.FrameworkId),
+        Symptom = codec.Number(source?.Symptom),
     };
 
     private static OfferDescription CopyDescription(ViewCodec codec, OfferDescription? source) =>

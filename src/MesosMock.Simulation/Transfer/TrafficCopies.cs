@@ -42,7 +42,7 @@ internal static class TrafficCopies
         codec.Text(source?.Remedy))
     {
         StreamId = codec.TextOrNull(source?.StreamId),
-        IsAboutOffers = codec.Flag(source?.IsAboutOffers),
+        Symptom = codec.Number(source?.Symptom),
     };
 
     public static HeldMessageView Of(ViewCodec codec, HeldMessageView? source) => new(

@@ -10,8 +10,8 @@ internal sealed record RequestNote(RequestNoteKind Kind, string Cause, string Re
     /// <summary>The stream of the framework that sent an ignored name; else null.</summary>
     public string? StreamId { get; init; }
 
-    /// <summary>Whether the call is an ACCEPT or a DECLINE.</summary>
-    public bool IsAboutOffers { get; init; }
+    /// <summary>What the mistake does to the offers that its call answers.</summary>
+    public OfferSymptom Symptom { get; init; }
 
     public string FullText => $"{Cause}; {Remedy}";
 }
@@ -26,4 +26,17 @@ internal enum RequestNoteKind
 
     /// <summary>The master has ignored a name that may be of a newer Mesos.</summary>
     Unknown,
+}
+
+/// <summary>A state of offers that a mistake in ACCEPT or DECLINE can cause. The usual advice about
+/// that state then misleads, since the master has not seen what the framework meant.</summary>
+internal enum OfferSymptom
+{
+    None,
+
+    /// <summary>The master has applied no operation, and filters the unused resources.</summary>
+    Filtered,
+
+    /// <summary>The master has seen no offer ids, so the offers stay outstanding.</summary>
+    Unanswered,
 }

@@ -341,6 +341,23 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.Empty(call.Headers);
     }
 
+    [Theory]
+    [InlineData("DECLINE", """{"filters":{"refuseSeconds":5}}""", "None")]
+    [InlineData("DECLINE", """{"filters":{"refuseSeconds":5},"offerIds":[]}""", "Unanswered")]
+    [InlineData("ACCEPT", """{"operation":[]}""", "Filtered")]
+    [InlineData("ACCEPT", """{"operations":[{"Type":"LAUNCH","launch":{}}]}""", "Filtered")]
+    [InlineData(
+        "ACCEPT", """{"operations":[{"type":"LAUNCH","launch":{"taskInfos":[]}}]}""", "Filtered")]
+    public async Task A_misspelt_name_is_noted_with_what_it_does_to_offers(
+        string type, string member, string symptom)
+    {
+        using var framework = await Subscriber.SubscribeAsync(Port, Subscriber.IdleInfo);
+
+        Assert.Equal(202, await CallAsync(framework, type, member));
+
+        Assert.Equal(symptom, $"{Assert.Single(await ReadNotesAsync()).Symptom}");
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
 

@@ -88,13 +88,32 @@ public sealed class RequestNoteScreenTests : IDisposable
 
         framework.Acknowledges = true;
         _cluster.Advance(40);
-        var own = Misspelt with { StreamId = framework.StreamId, IsAboutOffers = true };
+        var symptom = declines ? OfferSymptom.Filtered : OfferSymptom.Unanswered;
+        var own = Misspelt with { StreamId = framework.StreamId, Symptom = symptom };
 
         Assert.Contains(advice, Show(own with { StreamId = "another" }));
-        Assert.Contains(advice, Show(own with { IsAboutOffers = false }));
+        Assert.Contains(advice, Show(own with { Symptom = OfferSymptom.None }));
         Assert.Contains(advice, Show(own with { Kind = RequestNoteKind.Unknown }));
         Assert.DoesNotContain(advice, Show(own));
         Assert.Contains(Misspelt.FullText, Show(own));
+    }
+
+    [Fact]
+    public void A_misspelt_answer_to_offers_leaves_the_advice_about_other_causes()
+    {
+        _console.Resize(200, 50);
+        var framework = _cluster.Subscribe("hello");
+        foreach (var offer in framework.Offers.ToArray())
+        {
+            framework.Decline(offer, 100);
+        }
+
+        _cluster.Act("offers withhold all");
+        _cluster.Advance(40);
+        var own = Misspelt with { StreamId = framework.StreamId, Symptom = OfferSymptom.Filtered };
+
+        Assert.Contains("offers release", Show());
+        Assert.Contains("offers release", Show(own));
     }
 
     private void ShowProcess(SchedulerView process) =>

@@ -66,6 +66,13 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
         return $"its offers: {string.Join(", ", counts.DefaultIfEmpty("all discarded"))}";
     }
 
+    private static OfferSymptom SymptomOf(OfferReason reason) => reason.Cause switch
+    {
+        NoOfferCause.Filtered => OfferSymptom.Filtered,
+        NoOfferCause.Unanswered => OfferSymptom.Unanswered,
+        _ => OfferSymptom.None,
+    };
+
     private bool IsLate(Framework framework)
     {
         var age = simulator.Now - framework.RegisteredAt;
@@ -141,7 +148,7 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
 
         var found = reasons.Of(framework, OfferReasons.WatchedPairsMax);
         var shown = found.Where((reason, place) => place < ReasonsMax || reason.Cause is null);
-        notes.AddRange(shown.Select(reason => reason.Note));
+        notes.AddRange(shown.Select(reason => reason.Note with { Symptom = SymptomOf(reason) }));
         return notes;
     }
 

@@ -48,6 +48,10 @@ internal sealed record OfferNote(string Text, string Advice = "")
     /// <summary>The framework that a warning is about; null for other notes.</summary>
     public string? FrameworkId { get; init; }
 
+    /// <summary>The state of offers that a warning is about, if a mistake in a call can cause it.
+    /// </summary>
+    public OfferSymptom Symptom { get; init; }
+
     public string FullText => Advice is "" ? Text : $"{Text}; {Advice}";
 }
 
