@@ -13,7 +13,8 @@ internal static class RefusedCall
     {
         if (record.Body.Length == 0)
         {
-            return "(no body)";
+            var isChunked = FindHeader(record, "Transfer-Encoding") is not null;
+            return record.Size > 0 || isChunked ? "(not read)" : "(no body)";
         }
 
         var type = ReadType(record);
@@ -26,7 +27,7 @@ internal static class RefusedCall
     {
         var sketch = CallSketch.Of(record.Body.Span);
         var id = sketch.FrameworkId;
-        var stream = record.StreamId ?? FindStreamHeader(record);
+        var stream = record.StreamId ?? FindHeader(record, StreamHeader);
         foreach (var framework in view.Frameworks)
         {
             var ownsStream = stream is not null && framework.StreamId == stream;
@@ -39,8 +40,8 @@ internal static class RefusedCall
         return sketch.FrameworkName ?? id;
     }
 
-    private static string? FindStreamHeader(TrafficRecord record) => record.Headers
-        .FirstOrDefault(pair => pair.Key.Equals(StreamHeader, StringComparison.OrdinalIgnoreCase))
+    private static string? FindHeader(TrafficRecord record, string name) => record.Headers
+        .FirstOrDefault(pair => pair.Key.Equals(name, StringComparison.OrdinalIgnoreCase))
         .Value;
 
     private static string? ReadType(TrafficRecord record)

@@ -73,10 +73,17 @@ internal static class TrafficTexts
 
     /// <summary>Reports missing bytes, because only the start of a refused body is kept. Empty if
     /// nothing is missing.</summary>
-    public static string Missing(TrafficRecord record) =>
-        record.Message is null && record.Size > record.Body.Length
-            ? $"{record.Size - record.Body.Length:N0} more bytes were not kept"
-            : "";
+    public static string Missing(TrafficRecord record)
+    {
+        if (record.Message is not null || record.Size <= record.Body.Length)
+        {
+            return "";
+        }
+
+        return record.Body.IsEmpty
+            ? $"the body of {record.Size:N0} bytes was not read"
+            : $"{record.Size - record.Body.Length:N0} more bytes were not kept";
+    }
 
     /// <summary>The bytes on the wire, if they were kept or can be encoded again.</summary>
     public static byte[] Raw(TrafficRecord record) =>

@@ -16,6 +16,10 @@ internal sealed record UnreadBody(byte[] Head, int Size)
     public static bool Exists(HttpRequest request) =>
         request.ContentLength > 0 || request.Headers.TransferEncoding.Count > 0;
 
+    /// <summary>The Content-Length of a request; 0 without one.</summary>
+    public static int AnnouncedSizeOf(HttpRequest request) =>
+        (int)Math.Min(request.ContentLength ?? 0, int.MaxValue);
+
     /// <summary>Looks at a body without consuming it. If the master ends meanwhile, the connection
     /// breaks, so no answer is sent.</summary>
     public static async ValueTask<UnreadBody> PeekAsync(HttpContext context, int bytesMax)
@@ -24,7 +28,7 @@ internal sealed record UnreadBody(byte[] Head, int Size)
         var request = context.Request;
         if (!Exists(request) || request.Headers.Expect.Count > 0)
         {
-            return new([], 0);
+            return new([], AnnouncedSizeOf(request));
         }
 
         try
@@ -32,7 +36,7 @@ internal sealed record UnreadBody(byte[] Head, int Size)
             var reader = request.BodyReader;
             var bytes = await AwaitBytesAsync(reader, bytesMax + 1);
             var head = bytes.Slice(0, Math.Min(bytes.Length, bytesMax)).ToArray();
-            var size = Math.Min(request.ContentLength ?? bytes.Length, int.MaxValue);
+            var size = Math.Max(AnnouncedSizeOf(request), bytes.Length);
             reader.AdvanceTo(bytes.Start);
             MasterLifetime.AbortIfOver(context);
             return new(head, (int)size);
@@ -40,7 +44,7 @@ internal sealed record UnreadBody(byte[] Head, int Size)
         catch (Exception error) when (error is IOException or OperationCanceledException)
         {
             // The client has gone, or its chunks are invalid. The web server deals with both.
-            return new([], 0);
+            return new([], AnnouncedSizeOf(request));
         }
     }
 

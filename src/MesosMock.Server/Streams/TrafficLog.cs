@@ -205,8 +205,9 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         if (TryReserveRoom())
         {
             // The call was refused unread, or began before the first console was open.
+            var size = UnreadBody.AnnouncedSizeOf(context.Request);
             context.Features.Set(
-                new PendingCall(time.GetTimestamp(), WireFormat.Json, Size: 0, Head: []));
+                new PendingCall(time.GetTimestamp(), WireFormat.Json, size, Head: []));
             return true;
         }
 

@@ -358,6 +358,21 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.Equal(symptom, $"{Assert.Single(await ReadNotesAsync()).Symptom}");
     }
 
+    [Theory]
+    [InlineData(Charset, 80, 415)]
+    [InlineData(Json, 100_001, 413)]
+    public async Task Traffic_has_the_announced_size_of_a_body_that_awaits_100_Continue(
+        string header, int size, int status)
+    {
+        using var connection = new RawConnection(Port);
+
+        connection.Send($"POST {Path} HTTP/1.1\r\nHost: h\r\n{header}\r\n"
+            + $"Content-Length: {size}\r\nExpect: 100-continue\r\n\r\n");
+
+        Assert.Equal(status, (await connection.ReadResponseAsync()).Status);
+        Assert.Equal(size, (await AwaitCallAsync()).Size);
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
 

@@ -63,5 +63,15 @@ public sealed class CurlCommandTests
         Assert.Matches(@"\A[ -~\n]+\z", curl);
     }
 
+    [Fact]
+    public void A_body_that_was_not_read_is_shown_with_its_size()
+    {
+        var unread = Sent with { Body = default, Size = 80, Message = null };
+
+        Assert.Equal("(not read)", RefusedCall.TypeOf(unread));
+        Assert.Equal("(no body)", RefusedCall.TypeOf(unread with { Size = 0 }));
+        Assert.EndsWith("# the body of 80 bytes was not read", Curl(unread));
+    }
+
     private static string Curl(TrafficRecord record) => CurlCommand.Of(record, "http://h");
 }
