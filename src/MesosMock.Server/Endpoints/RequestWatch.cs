@@ -1,6 +1,5 @@
 using MesosMock.Protocol.V1.Scheduler;
 using Microsoft.AspNetCore.Http;
-using Microsoft.AspNetCore.WebUtilities;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -39,9 +38,8 @@ internal sealed class RequestWatch(EndpointServices services)
 
         NotePathOrMethod(endpoint.Row, context, sketch);
         await endpoint.HandleAsync(context);
-        var status = context.Response.StatusCode;
-        var isRefused = status >= StatusCodes.Status400BadRequest;
-        var reply = new CallReply(status, isRefused ? ReasonPhrases.GetReasonPhrase(status) : "");
+        var answer = context.Features.Get<SentError>()?.Text ?? "";
+        var reply = new CallReply(context.Response.StatusCode, answer);
         services.Traffic.End(context, message: null, streamId: null, reply, framework: null);
     }
 

@@ -27,10 +27,20 @@ internal static class PlainResponse
     }
 
     /// <summary>Answers with plain text; an empty text is an empty answer.</summary>
-    public static Task SendText(HttpContext context, int status, string text) =>
-        text.Length == 0
-            ? SendEmpty(context, status)
-            : SendAsync(context, status, Text, Encoding.UTF8.GetBytes(text));
+    public static Task SendText(HttpContext context, int status, string text)
+    {
+        if (text.Length == 0)
+        {
+            return SendEmpty(context, status);
+        }
+
+        if (status >= StatusCodes.Status400BadRequest)
+        {
+            context.Features.Set(new SentError(text));
+        }
+
+        return SendAsync(context, status, Text, Encoding.UTF8.GetBytes(text));
+    }
 
     public static Task SendReply(HttpContext context, CallReply reply) =>
         SendText(context, reply.Status, reply.Body);
@@ -90,6 +100,9 @@ internal static class PlainResponse
         return output.ToArray();
     }
 }
+
+/// <summary>The text with which a request was refused, for the traffic log.</summary>
+internal sealed record SentError(string Text);
 
 internal static class CorruptedResponse
 {

@@ -373,6 +373,17 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.Equal(size, (await AwaitCallAsync()).Size);
     }
 
+    [Theory]
+    [InlineData("GET", Path)]
+    [InlineData("POST", "/scheduler")]
+    public async Task Traffic_has_the_answer_that_was_sent(string method, string path)
+    {
+        var response = await RawConnection.AskAsync(Port, method, path, Subscribe, Json);
+
+        Assert.StartsWith($"{response.Status} ", response.Body);
+        Assert.Equal(response.Body, (await AwaitCallAsync()).Answer);
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
 
