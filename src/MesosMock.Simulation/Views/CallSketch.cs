@@ -8,7 +8,14 @@ namespace MesosMock.Simulation.Views;
 /// body. JSON may be cut off, and may have its names in camel case.</summary>
 internal sealed record CallSketch
 {
-    /// <summary>The type as it was written; null if the body has none in words.</summary>
+    private const int TypeLengthMax = 80;
+
+    private static readonly Dictionary<string, CallType?> TypesByFoldedName =
+        Enum.GetValues<CallType>()
+            .Where(type => type != CallType.Unknown)
+            .ToDictionary(type => Fold($"{type}"), type => (CallType?)type);
+
+    /// <summary>The type as it was written, clipped; null if the body has none in words.</summary>
     public string? TypeName { get; private init; }
 
     /// <summary>Null if the body has none.</summary>
@@ -22,7 +29,11 @@ internal sealed record CallSketch
     public bool Subscribes { get; private init; }
 
     /// <summary>Null if the body resembles no call of a scheduler.</summary>
-    public CallType? Type => Subscribes ? CallType.Subscribe : FindType();
+    public CallType? Type
+    {
+        get => Subscribes ? CallType.Subscribe : field;
+        private init;
+    }
 
     /// <summary>Whether the body is surely a scheduler's call. A type alone is not enough, since
     /// other APIs have types such as "message", too.</summary>
@@ -43,6 +54,7 @@ internal sealed record CallSketch
         return new()
         {
             TypeName = call.Type is { } type ? EnumNames<CallType>.Name(type) : null,
+            Type = call.Type == CallType.Unknown ? null : call.Type,
             FrameworkId = call.FrameworkId?.Value,
             FrameworkName = call.Subscribe?.FrameworkInfo.Name,
             Subscribes = call is { Type: CallType.Subscribe, Subscribe: not null },
@@ -56,11 +68,6 @@ internal sealed record CallSketch
         var text = body.TrimStart("\uFEFF \t\r\n"u8);
         return text.StartsWith("{"u8) ? WireFormat.Json : WireFormat.Protobuf;
     }
-
-    private CallType? FindType() => Enum.GetValues<CallType>()
-        .Where(type => type != CallType.Unknown)
-        .Cast<CallType?>()
-        .FirstOrDefault(type => Fold($"{type}") == Fold(TypeName ?? ""));
 
     private static CallSketch OfJson(ReadOnlySpan<byte> body)
     {
@@ -93,12 +100,15 @@ internal sealed record CallSketch
 
     private CallSketch With(ReadOnlySpan<string> path, string? text) => path switch
     {
-        ["type"] => this with { TypeName = text },
+        ["type"] => WithType(text is null ? null : TextLengths.Clip(text, TypeLengthMax)),
         ["frameworkid", "value"] => this with { FrameworkId = text },
         ["subscribe", "frameworkinfo"] => this with { Subscribes = true },
         ["subscribe", "frameworkinfo", "name"] => this with { FrameworkName = text },
         _ => this,
     };
+
+    private CallSketch WithType(string? name) =>
+        this with { TypeName = name, Type = TypesByFoldedName.GetValueOrDefault(Fold(name ?? "")) };
 
     private static string Fold(string name) =>
         name.Replace("_", "", StringComparison.Ordinal).ToLowerInvariant();

@@ -43,6 +43,17 @@ public sealed class OddBodyTests
         Assert.Contains(RequestFlaw.Misspelt, kinds);
     }
 
+    [Fact]
+    public void A_long_type_is_clipped()
+    {
+        var body = Encoding.UTF8.GetBytes($$"""{"type":"{{new string('x', 200_000)}}"}""");
+
+        var sketch = CallSketch.Of(body);
+
+        Assert.InRange(sketch.TypeName!.Length, 1, 100);
+        Assert.Null(sketch.Type);
+    }
+
     private static byte[] Damage(Random random)
     {
         var text = random.Next(2) == 0 ? Body : Body.Replace(@"\ud800", "");
