@@ -99,9 +99,13 @@ internal sealed class RequestWatch(EndpointServices services)
         }
     }
 
-    public void OnSubscribed(HttpContext context, string framework, string streamId)
-    {
+    public void OnSubscribed(HttpContext context, string framework) =>
         Notes.OnSubscribed(SenderOf(context, framework));
+
+    /// <summary>Notes the ignored names of a SUBSCRIBE. Its stream must be in the hub, or the next
+    /// subscriber takes the note for that of a framework that has gone.</summary>
+    public void OnStreamAdded(HttpContext context, string framework, string streamId)
+    {
         if (context.Features.Get<RequestMistake>() is { } ignored)
         {
             NoteIgnored(context, ignored, CallType.Subscribe, framework, streamId);

@@ -26,7 +26,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         // Random even if the run has a given seed: a stream id must never repeat.
         var streamId = Guid.NewGuid().ToString();
         context.Response.Headers[SchedulerEndpoint.StreamIdHeader] = streamId;
-        _watch.OnSubscribed(context, call.Subscribe!.FrameworkInfo.Name, streamId); // validated
+        _watch.OnSubscribed(context, call.Subscribe!.FrameworkInfo.Name); // validated
         var output = await RecordOutput.StartAsync(context, format);
         using var stream = new SchedulerStream(streamId, format, output, services.Streams)
         {
@@ -109,16 +109,21 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         Func<string> textOfCall,
         Command opening)
     {
-        if (services.Traffic.IsOn && call is not null)
-        {
-            var framework = (stream as SchedulerStream)?.Framework;
-            services.Traffic.End(context, call, stream.Id, Opened, framework);
-        }
-
         LogOpened(context, stream, textOfCall);
         services.Hub.Add(stream);
         try
         {
+            var framework = (stream as SchedulerStream)?.Framework;
+            if (framework is not null)
+            {
+                _watch.OnStreamAdded(context, framework, stream.Id);
+            }
+
+            if (services.Traffic.IsOn && call is not null)
+            {
+                services.Traffic.End(context, call, stream.Id, Opened, framework);
+            }
+
             await services.PostAsync(context, opening);
             var end = await WaitForEndAsync(context, stream);
             await CloseAsync(context, stream, output, end);

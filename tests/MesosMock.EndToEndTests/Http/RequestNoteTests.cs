@@ -3,6 +3,7 @@ using System.Text;
 using MesosMock.EndToEndTests.Production;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Server.Monitoring;
+using Microsoft.Extensions.Logging;
 
 namespace MesosMock.EndToEndTests.Http;
 
@@ -384,6 +385,20 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.Equal(response.Body, (await AwaitCallAsync()).Answer);
     }
 
+    [Fact]
+    public async Task The_note_on_a_SUBSCRIBE_outlasts_another_SUBSCRIBE_right_after_it()
+    {
+        const string Info = """{"user":"u","name":"n","failoverTimeout":60}""";
+        using var log = new WarningHook();
+        var options = new MasterServerOptions { Address = IPAddress.Loopback, Port = 0 };
+        await using var server = await MasterServer.StartAsync(options, log, _clock);
+        log.OnWarning = () => server.Notes.OnSubscribed(new(IPAddress.Loopback, "other"));
+
+        using var framework = await Subscriber.SubscribeAsync(server.EndPoint.Port, Info);
+
+        Assert.Single((await server.TakeConsoleViewAsync()).RequestNotes);
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
 
@@ -416,5 +431,31 @@ public sealed class RequestNoteTests : IAsyncLifetime
         await Patience.UntilAsync(() => Task.FromResult(
             _server.Traffic.Read(0).Any(record => record.IsCall) ? null : "Traffic has no call"));
         return _server.Traffic.Read(0).First(record => record.IsCall);
+    }
+
+    /// <summary>Acts at the moment at which the server logs a warning.</summary>
+    private sealed class WarningHook : ILoggerFactory, ILogger
+    {
+        public Action? OnWarning { get; set; }
+
+        public ILogger CreateLogger(string categoryName) => this;
+
+        public void AddProvider(ILoggerProvider provider) => throw new NotSupportedException();
+
+        public bool IsEnabled(LogLevel logLevel) => logLevel == LogLevel.Warning;
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter) => OnWarning?.Invoke();
+
+        public void Dispose()
+        {
+        }
     }
 }
