@@ -99,7 +99,8 @@ internal static class KestrelFactory
         var stopping = lifetime?.ConnectionClosedRequested ?? CancellationToken.None;
         var mistake = await FirstBytes.PeekAsync(connection, stopping) switch
         {
-            ClientProtocol.Tls => RequestMistake.TlsAtPlainPort,
+            // A browser may try https first, and then goes on with http.
+            ClientProtocol.Tls when !notes.HasSubscriber => RequestMistake.TlsAtPlainPort,
             ClientProtocol.Http2 => RequestMistake.Http2,
             _ => null,
         };

@@ -399,6 +399,18 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.Single((await server.TakeConsoleViewAsync()).RequestNotes);
     }
 
+    [Fact]
+    public async Task TLS_at_a_plain_port_is_not_noted_beside_a_framework()
+    {
+        using var framework = await Subscriber.SubscribeAsync(Port, Subscriber.IdleInfo);
+        using var browser = new RawConnection(Port);
+
+        browser.Send("\u0016\u0003\u0001\0\u0005hello\n");
+
+        Assert.Contains("400", await browser.ReadToEndAsync());
+        Assert.Empty(await ReadNotesAsync());
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
 
