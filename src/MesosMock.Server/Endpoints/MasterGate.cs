@@ -59,15 +59,14 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
                 : SendAsync(context, endpoint, reply);
         }
 
-        var hasOwnView = self.State is MasterState.Following or MasterState.Deposed;
-        if (hasOwnView && !IsMockPath(path))
+        var hasOwnView =
+            self.State is MasterState.Following or MasterState.Deposed && !IsMockPath(path);
+        if (RequestWatch.IsStray(endpoint.Row, context.Request))
         {
-            return AnswerWithOwnViewAsync(context, endpoint, self);
+            return AnswerWatchedAsync(context, endpoint, hasOwnView ? self : null);
         }
 
-        return RequestWatch.IsStray(endpoint.Row, context.Request)
-            ? _watch.ServeStrayAsync(endpoint, context)
-            : null;
+        return hasOwnView ? AnswerWithOwnViewAsync(context, endpoint, self) : null;
     }
 
     private static bool IsMockPath(string path) =>
@@ -179,6 +178,19 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
             var body = await UnreadBody.PeekAsync(context, TrafficLog.BodyBytesMax);
             services.Traffic.Begin(context, body);
         }
+    }
+
+    /// <param name="context">A request that may have a wrong path or method.</param>
+    /// <param name="endpoint">The endpoint that answers.</param>
+    /// <param name="self">Null unless the master answers from its own view.</param>
+    private async Task AnswerWatchedAsync(
+        HttpContext context, ServedEndpoint endpoint, MasterStatus? self)
+    {
+        await _watch.BeginAsync(endpoint.Row, context);
+        await (self is { } own
+            ? AnswerWithOwnViewAsync(context, endpoint, own)
+            : endpoint.HandleAsync(context));
+        _watch.End(context);
     }
 
     private async Task AnswerWithOwnViewAsync(

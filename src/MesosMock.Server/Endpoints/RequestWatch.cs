@@ -18,8 +18,9 @@ internal sealed class RequestWatch(EndpointServices services)
         _ => endpoint.Methods is [] && UnreadBody.Exists(request),
     };
 
-    /// <summary>Lets an endpoint answer a stray request, and lists that in the traffic.</summary>
-    public async Task ServeStrayAsync(ServedEndpoint endpoint, HttpContext context)
+    /// <summary>Looks at a request that may have a wrong path or method, before its endpoint does.
+    /// </summary>
+    public async Task BeginAsync(EndpointRow endpoint, HttpContext context)
     {
         var body = await UnreadBody.PeekAsync(context, TrafficLog.BodyBytesMax);
 
@@ -27,7 +28,7 @@ internal sealed class RequestWatch(EndpointServices services)
         await Task.Yield();
         var sketch = CallSketch.Of(body.Head);
         if (sketch.IsSchedulerCall
-            || endpoint.Row.Path is SchedulerEndpoint.Path or OperatorEndpoint.Path)
+            || endpoint.Path is SchedulerEndpoint.Path or OperatorEndpoint.Path)
         {
             services.Traffic.Begin(context, body);
         }
@@ -36,8 +37,13 @@ internal sealed class RequestWatch(EndpointServices services)
             services.Traffic.BeginForeign(context, body.Size);
         }
 
-        NotePathOrMethod(endpoint.Row, context, sketch);
-        await endpoint.HandleAsync(context);
+        NotePathOrMethod(endpoint, context, sketch);
+    }
+
+    /// <summary>Lists the request of <see cref="BeginAsync"/> in the traffic, with its answer.
+    /// </summary>
+    public void End(HttpContext context)
+    {
         var answer = context.Features.Get<SentError>()?.Text ?? "";
         var reply = new CallReply(context.Response.StatusCode, answer);
         services.Traffic.End(context, message: null, streamId: null, reply, framework: null);

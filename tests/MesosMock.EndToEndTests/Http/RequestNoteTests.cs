@@ -411,6 +411,25 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.Empty(await ReadNotesAsync());
     }
 
+    [Fact]
+    public async Task A_follower_notes_a_wrong_path()
+    {
+        var options = new MasterServerOptions
+        {
+            Address = IPAddress.Loopback,
+            Port = 0,
+            Cluster = new() { FollowerPorts = [0] },
+        };
+        await using var server = await MasterServer.StartAsync(options, _log, _clock);
+        var port = server.EndPoints[1].Port;
+
+        var response = await RawConnection.AskAsync(port, "POST", "/scheduler", Subscribe, Json);
+
+        Assert.Equal(404, response.Status);
+        var note = Assert.Single((await server.TakeConsoleViewAsync()).RequestNotes);
+        Assert.StartsWith("SUBSCRIBE of n went to \"/scheduler\"", note.Cause);
+    }
+
     private static bool IsOfLinter(string line) =>
         line.StartsWith("lint ", StringComparison.Ordinal);
 
