@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using Microsoft.AspNetCore.Http;
 
@@ -87,6 +88,25 @@ internal sealed class RequestWatch(EndpointServices services)
         }
     }
 
+    /// <summary>Notes the first operation of an ACCEPT that the master ignores for its type.
+    /// </summary>
+    public void InspectOperations(HttpContext context, Call call, string? streamId)
+    {
+        if (call is not { Type: CallType.Accept, Accept: { } accept })
+        {
+            return;
+        }
+
+        foreach (var operation in accept.Operations)
+        {
+            if (operation.Type is null or OfferOperationType.Unknown)
+            {
+                NoteUntyped(context, operation, streamId);
+                return;
+            }
+        }
+    }
+
     /// <summary>Notes a valid SUBSCRIBE that is refused for a header.</summary>
     public void OnRefused(HttpContext context, Call subscribe, RequestMistake mistake, int status)
     {
@@ -166,6 +186,17 @@ internal sealed class RequestWatch(EndpointServices services)
         var call = RequestMistake.NameCall(sketch.Type, sender.Framework);
         var told = status == 0 ? mistake.In(call) : mistake.AsRefusal(call, status);
         context.Features.Set(Notes.AddRefusal(told, sender));
+    }
+
+    private void NoteUntyped(HttpContext context, OfferOperation operation, string? streamId)
+    {
+        // A note such as that on "Type" says it better.
+        var isTold = context.Features.Get<RequestNote>() is { Symptom: OfferSymptom.Filtered };
+        if (!isTold && streamId is not null && services.Hub.FrameworkOf(streamId) is { } name)
+        {
+            var mistake = RequestMistake.OfUntyped(operation);
+            NoteIgnored(context, mistake, CallType.Accept, name, streamId);
+        }
     }
 
     private void NoteIgnored(

@@ -140,6 +140,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             services.Logger.CallReceived(streamId ?? "", WireText.Of(call));
         }
 
+        _watch.InspectOperations(context, call, streamId);
         Command command = services.IsAtDeposed(context)
             ? new Command.AtDeposed(services.Master, streamId, call)
             : new Command.Scheduler(streamId, call) { Principal = principal };

@@ -1,3 +1,4 @@
+using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Server.Monitoring;
@@ -26,6 +27,7 @@ internal enum RequestFlaw
     Invalid,
     Misspelt,
     Unknown,
+    NoOperationType,
 }
 
 /// <summary>A mistake in a request, with its words. Each text of a client passes
@@ -188,6 +190,24 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
         return new(RequestFlaw.Unknown, $"ignored {Quote(unknown)}", remedy);
     }
 
+    /// <param name="operation">An operation that the master ignores, since its type is missing or
+    /// unknown.</param>
+    public static RequestMistake OfUntyped(OfferOperation operation)
+    {
+        var type = FindMeantType(operation) is { } meant
+            ? EnumNames<OfferOperationType>.Name(meant)
+            : null;
+        var (cause, remedy) = type is null
+            ? ("without a known \"type\"", "set its \"type\", such as \"LAUNCH\"")
+            : ($"with \"{type.ToLowerInvariant()}\" but no \"type\"",
+                $"set its \"type\" to \"{type}\"");
+        return new(RequestFlaw.NoOperationType, $"ignored an operation {cause}", remedy)
+        {
+            Topic = $"type {type}",
+            Symptom = OfferSymptom.Filtered,
+        };
+    }
+
     /// <summary>Such as <c>SUBSCRIBE of hello</c>.</summary>
     public static string NameCall(CallType? type, string? framework)
     {
@@ -233,6 +253,21 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
         ("accept", "operations") or ("operations", not "id") or ("launch", "task_infos")
             or ("task_group", "tasks") => OfferSymptom.Filtered,
         _ => OfferSymptom.None,
+    };
+
+    private static OfferOperationType? FindMeantType(OfferOperation operation) => operation switch
+    {
+        { Launch: not null } => OfferOperationType.Launch,
+        { LaunchGroup: not null } => OfferOperationType.LaunchGroup,
+        { Reserve: not null } => OfferOperationType.Reserve,
+        { Unreserve: not null } => OfferOperationType.Unreserve,
+        { Create: not null } => OfferOperationType.Create,
+        { Destroy: not null } => OfferOperationType.Destroy,
+        { GrowVolume: not null } => OfferOperationType.GrowVolume,
+        { ShrinkVolume: not null } => OfferOperationType.ShrinkVolume,
+        { CreateDisk: not null } => OfferOperationType.CreateDisk,
+        { DestroyDisk: not null } => OfferOperationType.DestroyDisk,
+        _ => null,
     };
 
     private static string AdviseOn(FieldDescriptor field)

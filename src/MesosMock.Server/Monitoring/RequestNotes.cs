@@ -85,8 +85,8 @@ internal sealed class RequestNotes(StreamHub hub, ILogger logger, TimeProvider t
     /// </summary>
     public RequestNote AddIgnored(RequestMistake mistake, Sender sender, string streamId)
     {
-        var isMisspelt = mistake.Kind == RequestFlaw.Misspelt;
-        var kind = isMisspelt ? RequestNoteKind.Misspelt : RequestNoteKind.Unknown;
+        var mayBeNewer = mistake.Kind == RequestFlaw.Unknown;
+        var kind = mayBeNewer ? RequestNoteKind.Unknown : RequestNoteKind.Misspelt;
         var note = new RequestNote(kind, mistake.Cause, mistake.Remedy)
         {
             StreamId = streamId,

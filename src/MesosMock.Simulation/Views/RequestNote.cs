@@ -21,7 +21,8 @@ internal enum RequestNoteKind
     /// <summary>The master has refused the request, or its scheduler API never got it.</summary>
     Refused,
 
-    /// <summary>The master has ignored a name that resembles a valid one.</summary>
+    /// <summary>The master has ignored a name that resembles a valid one, or an operation without
+    /// a type.</summary>
     Misspelt,
 
     /// <summary>The master has ignored a name that may be of a newer Mesos.</summary>

@@ -14,6 +14,7 @@ public sealed class RequestNoteTests : IAsyncLifetime
     private const string Json = Subscriber.Json;
     private const string Charset = $"{Json}; charset=utf-8";
     private const string Browser = "User-Agent: Mozilla/5.0";
+    private const string Disk = """{"name":"disk","type":"SCALAR","scalar":{"value":1}}""";
     private const string Refused = "SUBSCRIBE of n refused with";
 
     private const string Subscribe =
@@ -428,6 +429,40 @@ public sealed class RequestNoteTests : IAsyncLifetime
         Assert.Equal(404, response.Status);
         var note = Assert.Single((await server.TakeConsoleViewAsync()).RequestNotes);
         Assert.StartsWith("SUBSCRIBE of n went to \"/scheduler\"", note.Cause);
+    }
+
+    [Theory]
+    [InlineData("launch", "{}")]
+    [InlineData("launch_group", """{"executor":{"executor_id":{"value":"e"}},"task_group":{}}""")]
+    [InlineData("reserve", "{}")]
+    [InlineData("unreserve", "{}")]
+    [InlineData("create", "{}")]
+    [InlineData("destroy", "{}")]
+    [InlineData("grow_volume", $$"""{"volume":{{Disk}},"addition":{{Disk}} }""")]
+    [InlineData("shrink_volume", $$"""{"volume":{{Disk}},"subtract":{"value":1} }""")]
+    [InlineData("create_disk", $$"""{"source":{{Disk}},"target_type":"MOUNT"}""")]
+    [InlineData("destroy_disk", $$"""{"source":{{Disk}} }""")]
+    public async Task An_operation_without_a_type_is_noted_in_JSON_and_protobuf(
+        string member, string value)
+    {
+        foreach (var format in new[] { Json, Subscriber.Protobuf })
+        {
+            using var framework = await Subscriber.SubscribeAsync(Port, Subscriber.IdleInfo);
+            using var connection = new RawConnection(Port);
+            var json = $$"""
+                {"type":"ACCEPT","framework_id":{"value":"{{framework.FrameworkId}}"},
+                 "accept":{"operations":[{"{{member}}":{{value}} }]} }
+                """;
+            var body = format == Json ? Encoding.UTF8.GetBytes(json) : ToProtobuf(json);
+
+            connection.Send("POST", Path, body, format, framework.StreamIdHeader);
+
+            Assert.Equal(202, (await connection.ReadResponseAsync()).Status);
+            Assert.Equal(
+                $"ACCEPT of b: ignored an operation with \"{member}\" but no \"type\"; "
+                    + $"set its \"type\" to \"{member.ToUpperInvariant()}\"",
+                await ReadNoteAsync());
+        }
     }
 
     private static bool IsOfLinter(string line) =>
