@@ -5,7 +5,6 @@ namespace MesosMock.Console.Data;
 /// <summary>Reads what is known about a call that was refused before it was parsed.</summary>
 internal static class RefusedCall
 {
-    private const string SchedulerPath = "/api/v1/scheduler";
     private const string StreamHeader = "Mesos-Stream-Id";
 
     /// <summary>The call type in the body, or a description of the error.</summary>
@@ -47,7 +46,8 @@ internal static class RefusedCall
     private static string? ReadType(TrafficRecord record)
     {
         var sketch = CallSketch.Of(record.Body.Span);
-        return record.Format == WireFormat.Json || record.Path == SchedulerPath || sketch.Subscribes
+        var isOfScheduler = record.Path == ApiPaths.Scheduler || sketch.Subscribes;
+        return record.Format == WireFormat.Json || isOfScheduler
             ? sketch.TypeName ?? NameOf(sketch.Type)
             : ReadOperatorType(record);
     }

@@ -18,7 +18,8 @@ internal sealed class StartWatch(FrameworkPlan plan, SchedulerProcess process, T
     private volatile bool _mayCrashAtStarting;
     private long _starvedTicks;
 
-    /// <summary>Knows why the mock has refused a client; null if its log says so.</summary>
+    /// <summary>Knows why the mock has refused a client; null if its log says so. Unlike
+    /// <see cref="Requests"/>, it covers all realms and ports, also during faults.</summary>
     public RefusalLog? Refusals { get; set; }
 
     /// <summary>Knows the mistakes in requests; null until the server runs.</summary>

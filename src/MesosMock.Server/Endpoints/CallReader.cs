@@ -10,7 +10,7 @@ namespace MesosMock.Server.Endpoints;
 /// <param name="services">The services of the endpoint.</param>
 /// <param name="inspect">Gets each body that is refused or has ignored names; may be null.</param>
 internal sealed class CallReader(
-    EndpointServices services, Action<HttpContext, OddBody>? inspect = null)
+    EndpointServices services, Action<HttpContext, InspectedBody>? inspect = null)
 {
     public async ValueTask<(T? Call, CallReply Refusal)> ReadAsync<T>(
         HttpContext context, Func<T, string?> validate, string prefix)
@@ -107,7 +107,7 @@ internal sealed class CallReader(
     private void Inspect(
         HttpContext context, ReadOnlySpan<byte> body, WireFormat format, RequestMistake? mistake)
     {
-        var bytes = body[..Math.Min(body.Length, OddBody.BytesMax)].ToArray();
+        var bytes = body[..Math.Min(body.Length, InspectedBody.BytesMax)].ToArray();
         TrafficLog.KeepMore(context, bytes);
         var status = mistake is null ? 0 : StatusCodes.Status400BadRequest;
         var isJson = format == WireFormat.Json;

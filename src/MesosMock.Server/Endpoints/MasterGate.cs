@@ -61,7 +61,7 @@ internal sealed class MasterGate(EndpointServices services) : IRequestGate
 
         var hasOwnView =
             self.State is MasterState.Following or MasterState.Deposed && !IsMockPath(path);
-        if (RequestWatch.IsStray(endpoint.Row, context.Request))
+        if (RequestWatch.MayBeMisdirected(endpoint.Row, context.Request))
         {
             return AnswerWatchedAsync(context, endpoint, hasOwnView ? self : null);
         }

@@ -12,12 +12,13 @@ internal sealed class RequestWatch(EndpointServices services)
 
     /// <summary>Whether a request has a method that its API refuses, or a body that its endpoint
     /// never reads.</summary>
-    public static bool IsStray(EndpointRow endpoint, HttpRequest request) => endpoint.Path switch
-    {
-        SchedulerEndpoint.Path or OperatorEndpoint.Path => request.Method != HttpMethods.Post,
-        ControlEndpoint.Path => false,
-        _ => endpoint.Methods is [] && UnreadBody.Exists(request),
-    };
+    public static bool MayBeMisdirected(EndpointRow endpoint, HttpRequest request) =>
+        endpoint.Path switch
+        {
+            SchedulerEndpoint.Path or OperatorEndpoint.Path => request.Method != HttpMethods.Post,
+            ControlEndpoint.Path => false,
+            _ => endpoint.Methods is [] && UnreadBody.Exists(request),
+        };
 
     /// <summary>Looks at a request that may have a wrong path or method, before its endpoint does.
     /// </summary>
@@ -52,7 +53,7 @@ internal sealed class RequestWatch(EndpointServices services)
 
     /// <summary>Looks at a body that the operator API has refused, or has ignored names in.
     /// </summary>
-    public void InspectAtOperatorApi(HttpContext context, OddBody body)
+    public void InspectAtOperatorApi(HttpContext context, InspectedBody body)
     {
         // A framework may send its stream id with all requests, also with an operator's calls.
         var sketch = CallSketch.Of(body.Bytes);
@@ -64,7 +65,7 @@ internal sealed class RequestWatch(EndpointServices services)
 
     /// <summary>Looks at a body that the scheduler API has refused, or has ignored names in.
     /// </summary>
-    public void InspectAtSchedulerApi(HttpContext context, OddBody body)
+    public void InspectAtSchedulerApi(HttpContext context, InspectedBody body)
     {
         var sketch = CallSketch.Of(body.Bytes);
         var ignored =
@@ -217,8 +218,9 @@ internal sealed class RequestWatch(EndpointServices services)
 /// <summary>The body of a call that is refused, or has names that the master ignores.</summary>
 /// <param name="Bytes">The body, or its beginning.</param>
 /// <param name="Mistake">Why the call is refused; null if it is not.</param>
-/// <param name="Status">The status of the refusal; 0 without an answer, or a refusal.</param>
-internal sealed record OddBody(byte[] Bytes, RequestMistake? Mistake = null, int Status = 0)
+/// <param name="Status">The HTTP status of the refusal. It is 0 if the call is not refused, or if
+/// the master closes the connection without an answer.</param>
+internal sealed record InspectedBody(byte[] Bytes, RequestMistake? Mistake = null, int Status = 0)
 {
     /// <summary>The most bytes that are searched for ignored names, and kept in the traffic log.
     /// </summary>

@@ -21,18 +21,17 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         StatusCodes.Status503ServiceUnavailable,
         "MesosMock waits for a fresh framework, and this id is of an earlier cluster");
 
-    private readonly CallReader _calls =
-        new(services, new RequestWatch(services).InspectAtSchedulerApi);
-
     private readonly RequestWatch _watch = new(services);
     private readonly SubscriptionHandler _subscriptions = new(services);
+
+    private CallReader Calls => field ??= new(services, _watch.InspectAtSchedulerApi);
 
     public async Task HandleAsync(HttpContext context)
     {
         var principal = Principal.Of(context);
         var validate = principal is null ? ValidateAnonymous : CreateValidator(principal);
         var (call, refusal) =
-            await _calls.ReadAsync(context, validate, "Failed to validate scheduler::Call: ");
+            await Calls.ReadAsync(context, validate, "Failed to validate scheduler::Call: ");
         if (call is null)
         {
             await RefuseAsync(context, refusal);
@@ -86,7 +85,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             var reply = CallReply.BadRequest(Text);
             _watch.OnRefused(context, call, RequestMistake.StreamId, reply.Status);
             await ObserveAsync(new SeenRequest.SubscribeWithStreamId(StreamIdOf(context), info));
-            await _calls.RefuseAsync(context, reply, StreamIdOf(context));
+            await Calls.RefuseAsync(context, reply, StreamIdOf(context));
         }
         else if (await FindRefusalAsync(context, call) is { } refusal)
         {
@@ -216,6 +215,6 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             });
         }
 
-        await _calls.RefuseAsync(context, refusal, streamId);
+        await Calls.RefuseAsync(context, refusal, streamId);
     }
 }

@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Text;
 using Microsoft.AspNetCore.Connections;
 
 namespace MesosMock.Server.Http;
@@ -25,6 +26,9 @@ internal static class FirstBytes
     // TLS begins with this byte, and no HTTP request does.
     private const byte HandshakeRecord = 0x16;
 
+    private static readonly byte[] BrowserHeader =
+        Encoding.ASCII.GetBytes($"\nUser-Agent: {BrowserAgent}");
+
     public static async Task<ClientProtocol> PeekAsync(
         ConnectionContext connection, CancellationToken cancellationToken)
     {
@@ -47,7 +51,7 @@ internal static class FirstBytes
         [] => ClientProtocol.None,
         [HandshakeRecord, ..] => ClientProtocol.Tls,
         var first when first.StartsWith("PRI * HTTP/2"u8) => ClientProtocol.Http2,
-        var first when first.IndexOf("\nUser-Agent: Mozilla/"u8) >= 0 => ClientProtocol.Browser,
+        var first when first.IndexOf(BrowserHeader) >= 0 => ClientProtocol.Browser,
         _ => ClientProtocol.Other,
     };
 }

@@ -40,7 +40,6 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
     private const int WordLengthMax = 40;
     private const int SentenceLengthMax = 120;
     private const int NamesMax = 3;
-    private const string SchedulerPath = "/api/v1/scheduler";
     private const string MediaTypes = $"{MediaType.Json} or {MediaType.Protobuf}";
 
     public static RequestMistake TlsAtPlainPort { get; } = new(
@@ -80,7 +79,7 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
     public static RequestMistake OfOldDriver(string message, string peer) => new(
         RequestFlaw.OldDriver,
         "this framework speaks v0 (the old driver)",
-        $"use the v1 HTTP API at {SchedulerPath}")
+        $"use the v1 HTTP API at {ApiPaths.Scheduler}")
     {
         LogPrefix = $"{Clean(message, SentenceLengthMax)} from {peer}: ",
     };
@@ -100,7 +99,7 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
         isOperatorApi ? RequestFlaw.OperatorPath : RequestFlaw.WrongPath,
         $"{call} went to \"{Clean(path)}\", "
             + (isOperatorApi ? "the operator API" : "not to the scheduler API"),
-        $"POST it to {SchedulerPath}");
+        $"POST it to {ApiPaths.Scheduler}");
 
     public static RequestMistake OfAccept(string header) =>
         new(RequestFlaw.Accept, $"Accept is \"{Clean(header)}\"", $"send Accept: {MediaTypes}");

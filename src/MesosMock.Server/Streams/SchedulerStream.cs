@@ -8,7 +8,7 @@ internal sealed class SchedulerStream(
     string id, WireFormat format, RecordOutput output, StreamContext context)
     : EventStream(id, format, output, context)
 {
-    private const string Path = "/api/v1/scheduler";
+    private const string Path = ApiPaths.Scheduler;
 
     /// <summary>The name of the framework; null if it is not known.</summary>
     public string? Framework { get; init; }

@@ -27,9 +27,9 @@ internal static partial class PosixShell
     public static string Print(byte[] bytes) =>
         $"printf %b '{string.Concat(bytes.Select(Escape))}'";
 
-    // SafeText keeps the line and paragraph separators, and two characters that XML refuses.
+    // SafeText keeps two characters that XML refuses.
     public static bool IsVisible(string word) =>
-        SafeText.Of(word) == word && !word.AsSpan().ContainsAny("\u2028\u2029\uFFFE\uFFFF");
+        SafeText.Of(word) == word && !word.AsSpan().ContainsAny("\uFFFE\uFFFF");
 
     // The history expansion of bash does not follow nested quotes, so it must see none.
     private static string Escape(byte code) => (char)code switch

@@ -6,7 +6,7 @@ using MesosMock.Server.Monitoring;
 namespace MesosMock.Tests.Server;
 
 /// <summary>The code that explains a wrong body takes any bytes.</summary>
-public sealed class OddBodyTests
+public sealed class InspectedBodyTests
 {
     private const int Seed = 1;
 
