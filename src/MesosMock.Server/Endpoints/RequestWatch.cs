@@ -28,18 +28,8 @@ internal sealed class RequestWatch(EndpointServices services)
 
         // Leave the socket's thread, which writing a long response would block.
         await Task.Yield();
-        var sketch = CallSketch.Of(body.Head);
-        if (sketch.IsSchedulerCall
-            || endpoint.Path is SchedulerEndpoint.Path or OperatorEndpoint.Path)
-        {
-            services.Traffic.Begin(context, body);
-        }
-        else
-        {
-            services.Traffic.BeginForeign(context, body.Size);
-        }
-
-        NotePathOrMethod(endpoint, context, sketch);
+        services.Traffic.Begin(context, body);
+        NotePathOrMethod(endpoint, context, CallSketch.Of(body.Head));
     }
 
     /// <summary>Lists the request of <see cref="BeginAsync"/> in the traffic, with its answer.

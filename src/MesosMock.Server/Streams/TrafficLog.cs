@@ -168,17 +168,6 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         }
     }
 
-    /// <summary>Keeps only the method, the path and the size of a request that may be meant for
-    /// another server, since the rest may hold a password.</summary>
-    public void BeginForeign(HttpContext context, int size)
-    {
-        if (_isOn)
-        {
-            Begin(context, new UnreadBody([], size));
-            context.Features.Set(ForeignRequest.Mark);
-        }
-    }
-
     /// <summary>Keeps more of a body from which the parsed call differs.</summary>
     public static void KeepMore(HttpContext context, byte[] head)
     {
@@ -238,7 +227,8 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
         }
 
         var pending = context.Features.Get<PendingCall>()!; // a reserved call has one
-        var isForeign = context.Features.Get<ForeignRequest>() is not null;
+        var isForeign = message is null && IsForeign(context.Request, pending.Head);
+        var hidesHeaders = isForeign && UnreadBody.Exists(context.Request);
         var target = RequestPath.TargetOf(context);
 
         Add(new TrafficRecord
@@ -252,14 +242,23 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             Status = reply.Status,
             Answer = reply.Body,
             Latency = time.GetElapsedTime(pending.Start),
-            Headers = isForeign ? [] : ListHeaders(context.Request.Headers),
-            Body = pending.Head,
+            Headers = hidesHeaders ? [] : ListHeaders(context.Request.Headers),
+            Body = isForeign ? [] : pending.Head,
             Message = message,
             Interference = interference,
             Method = context.Request.Method,
             Target = isForeign ? target.Split('?', '#')[0] : target,
             Note = context.Features.Get<RequestNote>(),
         });
+    }
+
+    /// <summary>Whether a request may be meant for another server, and so may hold a password. The
+    /// operator API also gets paths such as <c>/api/v1/login</c>.</summary>
+    private static bool IsForeign(HttpRequest request, byte[] head)
+    {
+        var path = (request.Path.Value ?? "").TrimEnd('/');
+        var isAtApi = ApiPaths.All.Any(api => path.EndsWith(api, StringComparison.Ordinal));
+        return !isAtApi && !CallSketch.Of(head).IsSchedulerCall;
     }
 
     /// <summary>A repeated header keeps its lines, since a master reads only the last.</summary>
@@ -425,12 +424,6 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
 /// <param name="Size">The size of the call's body in bytes.</param>
 /// <param name="Head">The first bytes of the call's body.</param>
 internal sealed record PendingCall(long Start, WireFormat Format, int Size, byte[] Head);
-
-/// <summary>Marks a request whose query and headers the traffic log leaves out.</summary>
-internal sealed class ForeignRequest
-{
-    public static ForeignRequest Mark { get; } = new();
-}
 
 /// <summary>A counter for many concurrent threads. Each processor has its own count, far from the
 /// others in memory, to avoid contention.</summary>

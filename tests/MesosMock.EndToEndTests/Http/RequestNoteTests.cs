@@ -331,6 +331,7 @@ public sealed class RequestNoteTests : IAsyncLifetime
 
     [Theory]
     [InlineData("/login", "user=u&password=secret")]
+    [InlineData("/api/v1/login", """{"password":"secret"}""")]
     [InlineData("/", """{"type":"message","password":"secret"}""")]
     public async Task Traffic_keeps_only_the_method_the_path_and_the_size_of_a_foreign_request(
         string path, string body)
