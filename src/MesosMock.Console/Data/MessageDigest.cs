@@ -105,11 +105,18 @@ internal sealed class MessageDigest(ConsoleSources sources)
     private static string DescribeSubjects(TrafficRow[] rows, ViewLabels labels)
     {
         string[] offerNames = [.. rows.SelectMany(row => OffersOf(row.Record.Message))];
-        string[] ids = [.. rows.SelectMany(row => row.TaskIds).Distinct()];
+        string[] ids = [.. rows.SelectMany(TasksOf).Distinct()];
         var offers = List(offerNames, offerNames.Length);
         var tasks = List(labels.Of([.. ids.Take(NamedMax)]).Select(task => task.Text), ids.Length);
         return offers is not "" && tasks is not "" ? $"{offers}: launch {tasks}" : offers + tasks;
     }
+
+    /// <summary>The master ignores an operation without a type, so that launches nothing.</summary>
+    private static IEnumerable<string> TasksOf(TrafficRow row) =>
+        row.Record.Message is TrafficMessage.OfScheduler { Call.Accept: { } accept }
+        && accept.Operations.All(operation => operation.Type is null)
+            ? []
+            : row.TaskIds;
 
     private static IEnumerable<string> OffersOf(TrafficMessage? message)
     {

@@ -33,12 +33,15 @@ public sealed class MessageDigestTests
             @"ACKNOWLEDGE  web-2 .*\n.*UPDATE RUNNING  job-0, job-1 and 998 more", console.Screen);
     }
 
-    [Fact]
-    public void A_launch_names_its_offer_and_a_refusal_its_answer()
+    [Theory]
+    [InlineData(true, ": launch db")]
+    [InlineData(false, "")]
+    public void A_launch_names_its_offer_and_a_refusal_its_answer(bool hasType, string tasks)
     {
         var cluster = new BoardCluster(2);
         var offer = cluster.Framework.Offers.First();
         var launch = TestFramework.LaunchOf(TestFramework.TaskOf(offer, "db", "cpus:1"));
+        launch = hasType ? launch : launch with { Type = null };
         _traffic.Add(new()
         {
             IsCall = true,
@@ -52,7 +55,7 @@ public sealed class MessageDigestTests
         });
 
         Assert.Matches(
-            @"→ master  ACCEPT  O\d: launch db  ✖ 403 Framework is not subscribed",
+            $@"→ master  ACCEPT  O\d{tasks}  ✖ 403 Framework is not subscribed",
             Start(120, 35).Screen);
     }
 
