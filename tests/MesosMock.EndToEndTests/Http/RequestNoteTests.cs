@@ -8,7 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.EndToEndTests.Http;
 
 /// <summary>What the server tells the user about wrong requests, beside Mesos's answers.</summary>
-public sealed class RequestNoteTests : IAsyncLifetime
+public sealed class RequestNoteTests : IAsyncLifetime, IDisposable
 {
     private const string Path = Subscriber.Path;
     private const string Json = Subscriber.Json;
@@ -40,6 +40,8 @@ public sealed class RequestNoteTests : IAsyncLifetime
     }
 
     public Task DisposeAsync() => _server.DisposeAsync().AsTask();
+
+    public void Dispose() => _log.Dispose();
 
     [Theory]
     [InlineData(415, """Content-Type has "; charset=utf-8"; send exactly""", Charset)]

@@ -1,5 +1,3 @@
-using MesosMock.Hosting;
-
 namespace MesosMock.Tests.CommandLine;
 
 public sealed class LargeDemoTests

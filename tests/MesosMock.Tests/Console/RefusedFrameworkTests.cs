@@ -9,7 +9,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The line and the panel for a framework whose calls or launches are refused, or that
 /// never calls.</summary>
-public sealed class RefusedFrameworkTests
+public sealed class RefusedFrameworkTests : IDisposable
 {
     private const string Tick = "✓ hello";
     private const string Debugger = "in a debugger?";
@@ -29,6 +29,8 @@ public sealed class RefusedFrameworkTests
     }
 
     private WireOffer Offer => _hello.Offers.Last();
+
+    public void Dispose() => _console.Dispose();
 
     [Theory]
     [InlineData("wrong stream", "wrong Mesos-Stream-Id", "Copy that header from the response")]

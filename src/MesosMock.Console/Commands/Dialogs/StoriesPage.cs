@@ -87,7 +87,7 @@ internal sealed class StoriesPage(ConsoleContext context) : Page
     ];
 
     /// <summary>The tasks of a lost agent count only when the master has noticed.</summary>
-    private string CountTasks(StoryEntry entry) => entry.Parts switch
+    private static string CountTasks(StoryEntry entry) => entry.Parts switch
     {
         [] => "",
         [{ TasksHit: 0, Verdict: Verdict.Open, Judgement.Doubt.Kind: DoubtKind.NotDetected }] =>
