@@ -21,13 +21,6 @@ internal sealed class ConsoleHost : IDisposable
     private static readonly TimeSpan EndTimeMax = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan SlowEndTimeMax = TimeSpan.FromSeconds(10);
 
-    // For this time after a key, more keys or a double click are likely.
-    private static readonly TimeSpan BusyTime = TimeSpan.FromSeconds(1);
-
-    // The pause between two turns in that time. With 10 ms, keys were a tenth slower to show.
-    private static readonly TimeSpan BusyTurnTime = TimeSpan.FromMilliseconds(3);
-    private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMilliseconds(100);
-
     // Without input or changes, only expiring messages and clocks need a new frame.
     private static readonly TimeSpan QuietInterval = TimeSpan.FromMilliseconds(500);
 
@@ -38,6 +31,7 @@ internal sealed class ConsoleHost : IDisposable
     private readonly ConsoleOptions _options;
     private readonly ITerminalKeeper _terminal;
     private readonly TimeProvider _time;
+    private readonly LoopPause _pause;
     private readonly ConcurrentQueue<Action> _calls = new();
     private readonly ConcurrentQueue<LogLine> _log = new();
     private readonly TaskCompletionSource _ended =
@@ -58,7 +52,6 @@ internal sealed class ConsoleHost : IDisposable
     private ViewFeed? _views;
     private (long? Journal, TrafficTotals? Traffic) _lastSeenActivity;
     private int _viewsWanted = ViewsAfterChange;
-    private long _lastInputAt;
     private long _lastFrameAt;
     private long _lastThemeCheckAt;
     private long _frames;
@@ -69,6 +62,7 @@ internal sealed class ConsoleHost : IDisposable
         _options = options;
         _terminal = terminal;
         _time = time;
+        _pause = new(terminal, time);
         _look = new Look(options.Theme, options.Colors, options.IsAscii);
         _app = new ConsoleApp(PaneTable.Create, time);
         _app.Context.Facts = options.Facts;
@@ -286,7 +280,7 @@ internal sealed class ConsoleHost : IDisposable
                 return;
             }
 
-            Thread.Sleep(IdleTimeMax);
+            Thread.Sleep(LoopPause.IdleTimeMax);
             RunPostedCalls();
         }
     }
@@ -379,19 +373,8 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        var awaitsView = _viewsWanted > 0 && _views?.RestsFor(IdleTimeMax) != true;
-        if (_time.GetElapsedTime(_lastInputAt) < BusyTime)
-        {
-            Thread.Sleep(BusyTurnTime);
-        }
-        else if (awaitsView)
-        {
-            Thread.Sleep(ITerminalKeeper.TurnInterval / 2);
-        }
-        else if (_terminal.WaitForInput(IdleTimeMax))
-        {
-            _lastInputAt = _time.GetTimestamp();
-        }
+        var awaitsView = _viewsWanted > 0 && _views?.RestsFor(LoopPause.IdleTimeMax) != true;
+        _pause.Wait(awaitsView);
     }
 
     private void WatchTerminal(ConsoleScreen screen)
