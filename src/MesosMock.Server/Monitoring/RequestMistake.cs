@@ -193,13 +193,16 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
     /// unknown.</param>
     public static RequestMistake OfUntyped(OfferOperation operation)
     {
-        var type = FindMeantType(operation) is { } meant
-            ? EnumNames<OfferOperationType>.Name(meant)
-            : null;
-        var (cause, remedy) = type is null
-            ? ("without a known \"type\"", "set its \"type\", such as \"LAUNCH\"")
-            : ($"with \"{type.ToLowerInvariant()}\" but no \"type\"",
-                $"set its \"type\" to \"{type}\"");
+        var cause = "without a known \"type\"";
+        var remedy = "set its \"type\", such as \"LAUNCH\"";
+        string? type = null;
+        if (FindMeantType(operation) is { } meant)
+        {
+            type = EnumNames<OfferOperationType>.Name(meant);
+            cause = $"with \"{type.ToLowerInvariant()}\" but no \"type\"";
+            remedy = $"set its \"type\" to \"{type}\"";
+        }
+
         return new(RequestFlaw.NoOperationType, $"ignored an operation {cause}", remedy)
         {
             Topic = $"type {type}",
