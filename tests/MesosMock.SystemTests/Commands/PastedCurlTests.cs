@@ -12,12 +12,15 @@ public sealed class PastedCurlTests
 {
     private const string Path = "/api/v1/scheduler";
 
+    // At another path, Traffic keeps only the body of a scheduler's call.
+    private const string Kill = """{"type":"KILL","framework_id":{"value":"f"}}""";
+
     [TheoryWith("curl")]
     [InlineData("POST", Path, "{\n \"it's\": \"$(id) é\"}\n", "Content-Type: text/plain; a=b")]
     [InlineData("POST", Path, "\0\e[2J'\\c\r\n\n", "X-Empty:")]
     [InlineData("GET", Path, "@file", "Content-Type: application/json")]
     [InlineData("HEAD", Path, "", "X-Text: \e]0;'\"$HOME")]
-    [InlineData("PUT", "/a/../[1-2]%1b?b=$c&d", "{}", "Content-Encoding: br")]
+    [InlineData("PUT", "/a/../[1-2]%1b?b=$c&d", Kill, "Content-Encoding: br")]
     public async Task Curl_repeats_a_request(
         string method, string target, string body, string header)
     {

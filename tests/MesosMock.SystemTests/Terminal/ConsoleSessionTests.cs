@@ -65,8 +65,11 @@ public sealed class ConsoleSessionTests
         await screen.PressAsync("6", "t", "Home");
         await screen.TypeAsync("50 for ");
         await screen.PressAsync("Enter");
+
+        // Beside Offers, the pane has no room for this column.
+        await screen.PressAsync("z");
         await screen.WaitForAsync("left, then 0%");
-        await screen.PressAsync("u");
+        await screen.PressAsync("z", "u");
         await screen.WaitForAsync("tasks no longer fail");
     }
 
@@ -75,7 +78,7 @@ public sealed class ConsoleSessionTests
         // A framework whose process is suspended keeps its offers.
         using var stop = Process.Start("kill", ["-STOP", $"{node.Id}"]);
         await screen.PressAsync("5");
-        _ = await screen.WaitForMatchAsync(@"▸ \w{4}-O\d.* outstanding");
+        _ = await screen.WaitForMatchAsync(@"▸ O\d.* outstanding");
         await screen.PressAsync("x", "r");
         await screen.WaitForAsync("rescinded");
         using var go = Process.Start("kill", ["-CONT", $"{node.Id}"]);
