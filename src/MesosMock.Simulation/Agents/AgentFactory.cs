@@ -88,8 +88,9 @@ internal sealed class AgentFactory
     {
         var id = simulator.Ids.NewAgentId();
         var info = recovery.Info with { Id = id };
-        return new(simulator.AgentTable.CountEver, id, info, recovery.Total)
+        former.Host.Agent = new(simulator.AgentTable.CountEver, id, info, recovery.Total)
         {
+            Host = former.Host,
             Ip = former.Ip,
             Listener = former.Listener,
             Processes = former.Processes,
@@ -99,6 +100,7 @@ internal sealed class AgentFactory
             StandIn = former.StandIn,
             Flags = former.Flags,
         };
+        return former.Host.Agent;
     }
 
     /// <summary>Parses an agent's resources leniently. Invalid ones are rejected in a

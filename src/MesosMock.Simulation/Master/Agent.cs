@@ -33,6 +33,13 @@ internal sealed class Agent(int index, AgentId id, AgentInfo info, ResourceSet t
 
     public string Hostname => Info.Hostname;
 
+    /// <summary>What the agent shares with those before and after it that have its disk.</summary>
+    public AgentHost Host
+    {
+        get => field ??= new() { Agent = this };
+        init;
+    }
+
     /// <summary>The agent's own address; its process answers there as `slave(1)`.</summary>
     public required string Ip { get; init; }
 

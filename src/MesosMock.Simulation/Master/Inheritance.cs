@@ -19,6 +19,12 @@ internal sealed class Inheritance(Simulator simulator)
     // The agents' dynamic reservations and volumes.
     private readonly Dictionary<AgentId, ResourceSet> _checkpointed = [];
 
+    private readonly List<ClusterTask> _onVolumes = [];
+
+    /// <summary>The inherited tasks that have a persistent volume, in the order of their arrival.
+    /// </summary>
+    public IReadOnlyList<ClusterTask> OnVolumes => _onVolumes;
+
     /// <summary>Loads a part of a saved state. Agents and frameworks come no later than their
     /// tasks. The resources of an agent are only its dynamic reservations and volumes.</summary>
     public void Take(GetStateResponse state)
@@ -137,6 +143,12 @@ internal sealed class Inheritance(Simulator simulator)
         task.HasTwin = simulator.Journal.TaskNames.TakeLabel(task.Info);
         var lastStatus = record.Statuses.IsEmpty ? null : record.Statuses[^1];
         simulator.TaskLifecycle.Inherit(task, lastStatus);
+        if (!resources.PersistentVolumes.IsEmpty
+            || executor is { Resources.PersistentVolumes.IsEmpty: false })
+        {
+            _onVolumes.Add(task);
+        }
+
         if (executor is { IsDefault: true })
         {
             // A saved state does not record task groups. Most default executors run only one, so

@@ -38,10 +38,7 @@ internal static class StoryOperations
             _ => throw new ArgumentException($"\"{step}\" is no operation"),
         });
 
-    private static OfferOperation LaunchOn(Resource disk, TaskInfo task) =>
-        TestFramework.LaunchOf(task with { Resources = [.. task.Resources, disk] });
-
-    private static Resource VolumeOf(string id) => Disk with
+    public static Resource VolumeOf(string id) => Disk with
     {
         Disk = new()
         {
@@ -49,4 +46,7 @@ internal static class StoryOperations
             Volume = new() { ContainerPath = "data", Mode = VolumeMode.Rw },
         },
     };
+
+    private static OfferOperation LaunchOn(Resource disk, TaskInfo task) =>
+        TestFramework.LaunchOf(task with { Resources = [.. task.Resources, disk] });
 }

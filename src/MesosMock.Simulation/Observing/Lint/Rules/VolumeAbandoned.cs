@@ -14,7 +14,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     // needs an offer.
     private static readonly TimeSpan Limit = Seconds(15);
 
-    private readonly Dictionary<(AgentId Agent, string Id), SeenVolume> _volumes = [];
+    private readonly Dictionary<(AgentHost Host, string Id), SeenVolume> _volumes = [];
 
     // The last launch of each piece of work that is checked for abandoned volumes.
     private readonly Dictionary<string, Placement> _placements = [];
@@ -22,14 +22,16 @@ internal sealed class VolumeAbandoned : FrameworkRule
     // Work whose replica tasks cannot be told apart. It is not checked for abandoned volumes.
     private readonly HashSet<string> _ambiguousWork = [];
     private readonly List<Move> _moves = [];
+    private int _inheritedSeen;
 
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "VOLUME-ABANDONED",
         Severity = Severity.Error,
         Fires = "Work that ran on a persistent volume is launched on a new, empty volume or on "
-            + "none, and the old volume still exists on an agent that is not gone. If that agent "
-            + "makes offers, the framework has 15 s to destroy the volume or to use it again.",
+            + "none, and the old volume still exists on an agent that is not gone, perhaps under "
+            + "a new id. If that agent makes offers, or once it is back after its removal, the "
+            + "framework has 15 s to destroy the volume or to use it again.",
         Spares = "A second replica; replicas whose names and ids differ only in a counter; a task "
             + "that finished or that the framework killed; a shared volume; a new volume that "
             + "another task has used.",
@@ -51,18 +53,20 @@ internal sealed class VolumeAbandoned : FrameworkRule
             return;
         }
 
+        PlaceInherited();
         if (RememberedWorkCount == 0 && !InvolvesVolume(accept))
         {
             return;
         }
 
-        var agent =
+        var agentId =
             accept.OfferIds.IsEmpty ? null : Framework.Offers.Find(accept.OfferIds[0])?.Agent;
+        var host = Simulator.AgentTable.TryFind(agentId, out var agent) ? agent.Host : null;
         foreach (var operation in accept.Operations)
         {
-            if (agent is { } id)
+            if (host is not null)
             {
-                OnOperation(operation, id, seen.IsAccepted);
+                OnOperation(operation, host, seen.IsAccepted);
             }
 
             foreach (var task in LaunchedTasks.Of(operation))
@@ -74,7 +78,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     public override Owed? FindOwed(SeenStream stream)
     {
-        var move = _moves.Find(move => IsLeftBehind(move.From, move.Volume));
+        var move = FindOldestOwed();
         if (move is null)
         {
             return null;
@@ -85,21 +89,52 @@ internal sealed class VolumeAbandoned : FrameworkRule
     }
 
     public override TimeSpan? FindTimeToError(SeenStream stream) =>
-        _moves.Find(move => IsLeftBehind(move.From, move.Volume)) is { } oldest
-            ? Limit - Framework.Since(oldest.At)
-            : null;
+        FindOldestOwed() is { } oldest ? Limit - Framework.Since(oldest.At) : null;
 
     public override bool IsWaiting(SeenStream stream) => FindOwed(stream) is not null;
 
     public override void OnTick(SeenStream stream)
     {
-        // The tasks that moved away from their volumes are listed oldest first.
-        while (_moves is [var move, ..] && Framework.Since(move.At) > Limit)
+        foreach (var move in _moves)
         {
-            _moves.RemoveAt(0);
-            if (IsLeftBehind(move.From, move.Volume))
+            if (move.Home is { Status: AgentStatus.Removed, IsForgotten: false })
             {
-                Report(move.Claim with { Waited = Limit });
+                // The host may never return. If it does, as after maintenance, the time runs then.
+                move.At = Now;
+            }
+            else if (IsOverdue(move) && IsOwed(move))
+            {
+                Report(move, waited: Limit);
+            }
+        }
+
+        _moves.RemoveAll(IsOverdue);
+    }
+
+    private bool IsOverdue(Move move) => Framework.Since(move.At) > Limit;
+
+    private static bool IsOwed(Move move) =>
+        move.Home.IsPresent && IsLeftBehind(move.From, move.Volume);
+
+    private Move? FindOldestOwed() => _moves.Where(IsOwed).MinBy(move => move.At);
+
+    private void Report(Move move, TimeSpan waited) => Report(move.Claim with
+    {
+        Message = $"{move.Claim.Message} on {Short(move.Home.Id.Value)}",
+        Waited = waited,
+    });
+
+    /// <summary>Takes note of the tasks from a saved state, whose launches nobody has seen.
+    /// </summary>
+    private void PlaceInherited()
+    {
+        var inherited = Simulator.Inheritance.OnVolumes;
+        for (; _inheritedSeen < inherited.Count; _inheritedSeen++)
+        {
+            var task = inherited[_inheritedSeen];
+            if (task.Framework.Id == Framework.Id)
+            {
+                Place(task, entry: 0);
             }
         }
     }
@@ -139,13 +174,13 @@ internal sealed class VolumeAbandoned : FrameworkRule
         return false;
     }
 
-    private void OnOperation(OfferOperation operation, AgentId agent, bool isAccepted)
+    private void OnOperation(OfferOperation operation, AgentHost host, bool isAccepted)
     {
         // A DESTROY shows that the framework gives the volume up on purpose, even if the call is
         // refused or lost.
         foreach (var key in VolumesOf(ResourceSet.FromWire(operation.Destroy?.Volumes ?? [])))
         {
-            if (_volumes.Remove((agent, IdOf(key)), out var volume))
+            if (_volumes.Remove((host, IdOf(key)), out var volume))
             {
                 volume.User = null;
             }
@@ -153,29 +188,33 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
         foreach (var key in VolumesOf(ResourceSet.FromWire(operation.Create?.Volumes ?? [])))
         {
-            FindOrAdd(agent, key, isEmpty: isAccepted);
+            FindOrAdd(host, key, isEmpty: isAccepted);
         }
     }
 
     private void OnLaunch(TaskInfo info, in SeenCall seen)
     {
-        var work = WorkKey.OfLaunch(info.Name, info.TaskId);
         if (seen.IsIntercepted)
         {
             // Forget where this work runs: a fault may carry out the intercepted launch later,
             // unseen by the linter.
-            _placements.Remove(work);
+            _placements.Remove(WorkKey.OfLaunch(info.Name, info.TaskId));
         }
 
-        if (!seen.IsAccepted || FindJustLaunched(info.TaskId) is not { } task)
+        if (seen.IsAccepted && FindJustLaunched(info.TaskId) is { } task)
         {
-            return;
+            Place(task, seen.Entry);
         }
+    }
 
+    private void Place(ClusterTask task, long entry)
+    {
+        var work = WorkKey.OfLaunch(task.Info.Name, task.Id);
+        var host = task.Agent.Host;
         var resources = task.Resources.Add(task.Executor?.Resources ?? ResourceSet.Empty);
         SeenVolume[] volumes =
-            [.. VolumesOf(resources).Select(key => FindOrAdd(task.Agent.Id, key, isEmpty: false))];
-        var placement = new Placement(task, volumes, seen.Entry)
+            [.. VolumesOf(resources).Select(key => FindOrAdd(host, key, isEmpty: false))];
+        var placement = new Placement(task, volumes, entry)
         {
             StartsWithoutData = Array.TrueForAll(volumes, volume => volume.IsEmpty),
         };
@@ -253,7 +292,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
     private void OnMove(Placement previous, Placement placement, SeenTask predecessor)
     {
-        var hasEndedOnPurpose = predecessor.IsKillAsked
+        var hasEndedOnPurpose = predecessor.IsKillAsked || previous.Task.IsKillAsked
             || predecessor.State is TaskState.Finished or TaskState.GoneByOperator;
         if (hasEndedOnPurpose || predecessor.IsDisturbed)
         {
@@ -271,18 +310,18 @@ internal sealed class VolumeAbandoned : FrameworkRule
             previous.Task.Info.Name,
             $"{Name} launched {LabelOf(placement.Task.Id.Value)} {storage}"
                 + $", but the data of {LabelOf(previous.Task.Id.Value)} is still in the "
-                + $"volume {left.Id} on "
-                + Short(previous.Task.Agent.Id.Value),
+                + $"volume {left.Id}",
             previous.Entry,
             predecessor.StateEntry,
             placement.Entry);
-        if (!previous.Task.Agent.IsOfferable)
+        var move = new Move(previous.Task, left, claim, placement.Entry) { At = Now };
+        if (move.Home is { IsPresent: true, IsOfferable: false })
         {
-            Report(claim);
+            Report(move, waited: TimeSpan.Zero);
         }
         else if (_moves.Count < RememberedMax)
         {
-            _moves.Add(new Move(previous.Task, left, claim, Now, placement.Entry));
+            _moves.Add(move);
         }
     }
 
@@ -290,9 +329,9 @@ internal sealed class VolumeAbandoned : FrameworkRule
         other.Name == task.Info.Name && other.IsLive && other.Id != task.Id
         && WorkKey.OfLaunch(other.Name, other.Id) == work);
 
-    private SeenVolume FindOrAdd(AgentId agent, ResourceKey key, bool isEmpty)
+    private SeenVolume FindOrAdd(AgentHost host, ResourceKey key, bool isEmpty)
     {
-        if (!_volumes.TryGetValue((agent, IdOf(key)), out var volume))
+        if (!_volumes.TryGetValue((host, IdOf(key)), out var volume))
         {
             // A volume beyond the tracking limit is never reported as abandoned, since the tasks
             // that used it are unknown.
@@ -300,22 +339,25 @@ internal sealed class VolumeAbandoned : FrameworkRule
             volume = new(key) { IsEmpty = isEmpty, IsJudged = fits && !key.Details.IsShared };
             if (fits)
             {
-                _volumes.Add((agent, volume.Id), volume);
+                _volumes.Add((host, volume.Id), volume);
             }
         }
 
         return volume;
     }
 
-    /// <summary>Whether a task was the last to use a volume that is still available.</summary>
+    /// <summary>Whether a task was the last to use a volume that its host still has.</summary>
     private static bool IsLeftBehind(ClusterTask task, SeenVolume volume)
     {
-        var agent = task.Agent;
-        var willBeGone = agent.Drain is { MarkGone: true };
-        var agentStays = agent.IsPresent && !agent.IsReplaced && !willBeGone;
-        return volume.IsJudged && volume.User == task && agentStays
-            && VolumesOf(agent.Total).Contains(volume.Key);
+        // An agent that is replaced and still the newest on its disk has lost that disk.
+        var home = task.Agent.Host.Agent;
+        var hostStays = !IsGivenUp(task.Agent) && !IsGivenUp(home) && !home.IsReplaced;
+        return volume.IsJudged && volume.User == task && hostStays
+            && VolumesOf(home.Total).Contains(volume.Key);
     }
+
+    private static bool IsGivenUp(Agent agent) =>
+        agent is { Status: AgentStatus.Gone } or { Drain.MarkGone: true };
 
     private static bool HasRun(ClusterTask task) =>
         task.Statuses.Any(status => status.State == TaskState.Running);
@@ -344,7 +386,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     /// <summary>The last launch of a piece of work.</summary>
     /// <param name="Task">The master's record of the task.</param>
     /// <param name="Volumes">The volumes of the task and of its executor.</param>
-    /// <param name="Entry">The launch's number in the journal.</param>
+    /// <param name="Entry">The launch's number in the journal; 0 for an inherited task.</param>
     private sealed record Placement(ClusterTask Task, SeenVolume[] Volumes, long Entry)
     {
         /// <summary>Whether the task was launched on empty volumes, or on none.</summary>
@@ -355,6 +397,12 @@ internal sealed class VolumeAbandoned : FrameworkRule
         public bool InheritsData { get; init; }
     }
 
-    private sealed record Move(
-        ClusterTask From, SeenVolume Volume, Claim Claim, TimeSpan At, long Entry);
+    private sealed record Move(ClusterTask From, SeenVolume Volume, Claim Claim, long Entry)
+    {
+        /// <summary>Since when the framework can destroy the volume.</summary>
+        public TimeSpan At { get; set; }
+
+        /// <summary>The agent that has the volume now.</summary>
+        public Agent Home => From.Agent.Host.Agent;
+    }
 }
