@@ -65,6 +65,7 @@ internal sealed class RecordReader(Stream file) : IDisposable
                 IsOfRecordUpTo7 = behaviour <= 7,
                 IsOfRecordUpTo8 = behaviour <= 8,
                 IsOfRecordUpTo9 = behaviour <= 9,
+                IsOfRecordUpTo10 = behaviour <= 10,
             };
             return (options, _lastLineTime);
         });

@@ -66,6 +66,10 @@ public sealed record ClusterOptions
     /// executors, and any task of the same size could replace a service.</summary>
     internal bool IsOfRecordUpTo9 { get; init; }
 
+    /// <summary>Whether the cluster replays a record of behaviour version 10 or earlier, in which
+    /// a task from a saved state was taken to have an empty command.</summary>
+    internal bool IsOfRecordUpTo10 { get; init; }
+
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
     /// jobs.</summary>
     internal bool HasJobRule =>

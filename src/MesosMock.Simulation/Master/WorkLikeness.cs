@@ -6,6 +6,9 @@ namespace MesosMock.Simulation.Master;
 /// <see cref="WorkSign"/> links them.</summary>
 internal static partial class WorkLikeness
 {
+    // The most live tasks that are searched for the app of a launch.
+    private const int TasksMax = 64;
+
     /// <summary>A task's name without what marks the instance: a number, an id or a last single
     /// letter.</summary>
     public static string AppOf(string name) => name is [.., '-' or '_' or '.', _]
@@ -20,14 +23,14 @@ internal static partial class WorkLikeness
         .SkipWhile(character => !char.IsLetter(character))
         .TakeWhile(char.IsLetter));
 
+    /// <returns>Empty for a task without an image.</returns>
+    public static string ImageOf(ClusterTask task) =>
+        task.Info.Container?.Docker?.Image ?? task.Info.Container?.Mesos?.Image?.Docker?.Name ?? "";
+
     /// <summary>A task's image and command; empty if only its executor knows what it runs.
     /// </summary>
-    public static string ProgramOf(ClusterTask task)
-    {
-        var container = task.Info.Container;
-        var image = container?.Docker?.Image ?? container?.Mesos?.Image?.Docker?.Name;
-        return $"{image} {WorkSigns.Of(task, WorkSign.Command)}".Trim();
-    }
+    public static string ProgramOf(ClusterTask task) =>
+        $"{ImageOf(task)} {WorkSigns.Of(task, WorkSign.Command)}".Trim();
 
     /// <summary>A task's program with <c>*</c> for its numbers and ids, such as a port.</summary>
     public static string PatternOf(ClusterTask task) => NumberOrId().Replace(ProgramOf(task), "*");
@@ -42,7 +45,22 @@ internal static partial class WorkLikeness
     public static bool MayBeSame(ClusterTask old, ClusterTask task) =>
         FirstWordOf(old) == FirstWordOf(task)
         || PatternOf(old) == PatternOf(task)
-        || WithoutOwnName(old) == WithoutOwnName(task);
+        || WithoutOwnName(old) == WithoutOwnName(task)
+        || MayHaveHadCommandOf(old, task);
+
+    /// <summary>An inherited task may have had any command, but hardly that of another inherited
+    /// app.</summary>
+    public static bool MayHaveHadCommandOf(ClusterTask old, ClusterTask task)
+    {
+        if (!old.IsInherited || ImageOf(old) != ImageOf(task))
+        {
+            return false;
+        }
+
+        var app = AppOf(task);
+        return app == AppOf(old) || !old.Framework.Tasks.Take(TasksMax)
+            .Any(other => other.IsInherited && AppOf(other) == app);
+    }
 
     [GeneratedRegex(@"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{6,}\b|[0-9]+")]
     private static partial Regex NumberOrId();

@@ -74,6 +74,11 @@ internal sealed class Replacements
         var byName = _baseline.ToLookup(task => task.Info.Name);
         Pair(task => $"{WorkLikeness.AppOf(task)} {WorkLikeness.PatternOf(task)}", MayBeRenamed);
 
+        // The command of an inherited task is unknown, so its app and its image must do.
+        Pair(
+            task => $"{WorkLikeness.AppOf(task)} {WorkLikeness.ImageOf(task)}",
+            old => old.IsInherited && MayBeRenamed(old));
+
         // Any name will do with "serve web", but not if web and api both run "sleep 1000".
         var ofOneApp = _baseline.GroupBy(WorkLikeness.ProgramOf, WorkLikeness.AppOf)
             .Where(apps => apps.Key is not "" && apps.Distinct().Count() == 1)
@@ -98,17 +103,22 @@ internal sealed class Replacements
             pairs.AddRange(Pair(WorkLikeness.WithoutOwnName));
         }
 
+        pairs.AddRange(Pair(
+            WorkLikeness.ImageOf, old => old.IsInherited, WorkLikeness.MayHaveHadCommandOf));
         Uncertain.AddRange(pairs.Where(pair => NeedsReplacement(pair.Old)));
     }
 
     /// <summary>Takes out the tasks that find a partner with the same key.</summary>
     private List<(ClusterTask Old, ClusterTask New)> Pair(
-        Func<ClusterTask, string> keyOf, Func<ClusterTask, bool>? appliesTo = null)
+        Func<ClusterTask, string> keyOf,
+        Func<ClusterTask, bool>? appliesTo = null,
+        Func<ClusterTask, ClusterTask, bool>? fits = null)
     {
         var come = _come.OrderBy(task => task.LaunchedAt).ToLookup(keyOf);
         var pairs = _gone.Where(old => appliesTo is null || appliesTo(old))
             .GroupBy(keyOf)
-            .SelectMany(gone => gone.Zip(come[gone.Key]))
+            .SelectMany(gone => gone.Zip(
+                come[gone.Key].Where(task => fits is null || fits(gone.First(), task))))
             .ToList();
         _gone.RemoveAll(pairs.Select(pair => pair.First).ToHashSet().Contains);
         _come.ExceptWith(pairs.Select(pair => pair.Second));
