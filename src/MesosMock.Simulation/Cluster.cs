@@ -173,12 +173,14 @@ public sealed class Cluster
             : null;
 
     /// <summary>For each action line, why it would be refused now; null if it would run.</summary>
-    internal IReadOnlyList<ActionRefusal?> FindRefusals(IReadOnlyList<string> lines) =>
-        _simulator.Actions.Check(lines);
+    internal IReadOnlyList<ActionRefusal?> FindRefusals(
+        IReadOnlyList<string> lines, bool isTyped = true) =>
+        _simulator.Actions.Check(KeyActions.ChooseToCheck(lines, isTyped, _simulator));
 
     /// <summary>For each action line, what it would do; null where that is not certain.</summary>
-    internal IReadOnlyList<ActionSentence?> Forecast(IReadOnlyList<string> lines) =>
-        _simulator.Actions.Forecast(lines);
+    internal IReadOnlyList<ActionSentence?> Forecast(
+        IReadOnlyList<string> lines, bool isTyped = true) =>
+        _simulator.Actions.Forecast(KeyActions.ChooseToCheck(lines, isTyped, _simulator));
 
     private static CallReply Ok(ReplyContent content) => CallReply.Done with { Content = content };
 

@@ -51,6 +51,21 @@ public sealed class TaskSelection : Selection<TaskSelection>
             new() { { "state", EnumNames<TaskState>.Name(state) }, { "after", after } },
             cancellationToken);
 
+    /// <summary>Sends the given state as Mesos would: a framework without PARTITION_AWARE gets
+    /// TASK_LOST in place of a state of that capability.</summary>
+    /// <param name="state">The state.</param>
+    /// <param name="cancellationToken">Cancels the wait, not the action.</param>
+    public Task<ActionReport> ForceByCapabilitiesAsync(
+        TaskState state, CancellationToken cancellationToken = default) =>
+        ActAsync(
+            "tasks force",
+            new()
+            {
+                { "state", EnumNames<TaskState>.Name(state) },
+                { "follow-capabilities", true },
+            },
+            cancellationToken);
+
     /// <summary>Kills the task, like a KILL call of its framework.</summary>
     /// <param name="grace">Kill grace period; null for the task's own.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>

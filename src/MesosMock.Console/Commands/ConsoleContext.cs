@@ -358,7 +358,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
         var question = createQuestion(Accept);
         Open(question);
-        Send(new Intent.Check([act.Line], WithdrawIfRefused, ShowEffect));
+        Send(new Intent.Check([act.Line], WithdrawIfRefused, ShowEffect) { IsTyped = act.IsTyped });
 
         void Accept() => SendAction(act, request);
 

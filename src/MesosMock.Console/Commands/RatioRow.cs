@@ -154,7 +154,7 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
         new("follow_capabilities",
             "whether a lack of PARTITION_AWARE means LOST",
             "If this is on, a framework without PARTITION_AWARE gets LOST in place of DROPPED, "
-                + "GONE and UNREACHABLE, as from a real master."),
+                + "GONE and UNREACHABLE from ratios and keys, as from a real master."),
     ];
 
     private static RatioRow[] ResourceRows() =>

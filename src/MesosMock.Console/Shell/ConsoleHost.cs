@@ -556,10 +556,10 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        actions.FindRefusals(check.Lines, OnConsoleThread(check.TakeRefusals));
+        actions.FindRefusals(check.Lines, check.IsTyped, OnConsoleThread(check.TakeRefusals));
         if (check.TakeEffects is { } take)
         {
-            actions.Forecast(check.Lines, OnConsoleThread(take));
+            actions.Forecast(check.Lines, check.IsTyped, OnConsoleThread(take));
         }
     }
 

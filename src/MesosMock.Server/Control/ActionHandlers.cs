@@ -30,8 +30,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             return refusal;
         }
 
-        // An older mock would refuse a member of the body, but ignores the query.
-        var isTyped = context.Request.Query["typed"] != "false";
+        var isTyped = IsTyped(context);
         var kept = isReset ? await DescribeExpectSetAsync() : null;
 
         // Reply only after the action has run, so that the client's next request sees its effect.
@@ -106,9 +105,10 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
+        var isTyped = IsTyped(context);
         var (reasons, forecasts, titles) = await services.Loop.ReadAsync(cluster => (
-            cluster.FindRefusals(given),
-            cluster.Forecast(given),
+            cluster.FindRefusals(given, isTyped),
+            cluster.Forecast(given, isTyped),
             cluster.Simulator.Actions.FindTitles(given)));
         var refusals = given
             .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)
@@ -125,6 +125,9 @@ internal sealed class ActionHandlers(EndpointServices services)
             json.WriteStrings("shown_warnings", given.Select(FindWarning));
         });
     }
+
+    // An older mock would refuse a member of the body, but ignores the query.
+    private static bool IsTyped(HttpContext context) => context.Request.Query["typed"] != "false";
 
     private static string? FindWarning(string line) =>
         ActionCatalogue.Read(line, out _) is { Danger: Danger.Final } action

@@ -16,18 +16,18 @@ internal sealed class ClusterConsole(ClusterLoop loop)
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        FindRefusals(lines, refusals => take([.. refusals.Select(refusal => refusal?.Message)]));
+        FindRefusals(lines, isTyped: true, all => take([.. all.Select(one => one?.Message)]));
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Forecast(lines, forecasts => take([.. forecasts.Select(forecast => forecast?.Text)]));
+        Forecast(lines, isTyped: true, all => take([.. all.Select(one => one?.Text)]));
 
     public void FindRefusals(
-        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.FindRefusals(lines)), take);
+        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionRefusal?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.FindRefusals(lines, isTyped)), take);
 
     public void Forecast(
-        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines)), take);
+        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionSentence?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines, isTyped)), take);
 
     public void Act(string line, Action<CallReply> take) => Apply(new Command.Act(line), take);
 

@@ -36,6 +36,12 @@ internal sealed class ActionDetails
     /// <summary>The name of the action's fault or breakpoint; empty for none.</summary>
     public string Name { get; set; } = "";
 
+    /// <summary>The forced state as its frameworks get it; empty for other actions.</summary>
+    public string State { get; set; } = "";
+
+    /// <inheritdoc cref="ActionResult.StoryNote"/>
+    public string? StoryNote { get; set; }
+
     /// <summary>How long a shortcut's fault lasts on each target; null if it has no end.</summary>
     public TimeSpan? FaultLength { get; set; }
 

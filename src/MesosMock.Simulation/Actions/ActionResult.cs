@@ -33,6 +33,10 @@ public sealed record ActionResult(
 
     /// <summary>The title of the action's story.</summary>
     internal string Title { get; init; } = "";
+
+    /// <summary>What the story says about a state whose capability a framework lacks; null for no
+    /// such state.</summary>
+    internal string? StoryNote { get; init; }
 }
 
 /// <summary>The outcome of an action: it was done, or it was refused.</summary>

@@ -52,6 +52,7 @@ internal sealed class ActionRunner(Simulator simulator)
             Warning = outcome.Warning,
             Answer = ActionText.AnswerOf(parsed, details, outcome, simulator.Now),
             Title = ActionText.TitleOf(parsed, details),
+            StoryNote = details.StoryNote,
         };
         if (parsed.Action.Info is { IsQuestion: false, Role: not ActionRole.Expectation })
         {

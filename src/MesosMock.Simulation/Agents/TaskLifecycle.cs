@@ -538,14 +538,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
     }
 
-    private TaskState StateToReport(ClusterTask task, TaskState drawn)
-    {
-        var needsPartitionAware = drawn is TaskState.Dropped or TaskState.Gone
-            or TaskState.GoneByOperator or TaskState.Unreachable;
-        return Ratios.FollowCapabilities && needsPartitionAware
-            ? task.Framework.StateFor(drawn)
-            : drawn;
-    }
+    private TaskState StateToReport(ClusterTask task, TaskState drawn) =>
+        Ratios.FollowCapabilities ? StateCapabilities.StateFor(task.Framework, drawn) : drawn;
 
     /// <summary>Whether a random draw drops a task at launch. A task group is dropped as a whole
     /// (src/slave/slave.cpp, Slave::__run).</summary>

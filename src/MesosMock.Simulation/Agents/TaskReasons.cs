@@ -45,24 +45,26 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <param name="drawn">The state.</param>
     /// <param name="reported">The state sent to the framework instead; TASK_LOST if the framework
     /// does not know the drawn state.</param>
-    public TaskStatusInfo StatusOfEnd(ClusterTask task, TaskState drawn, TaskState reported)
-    {
-        if (task.Plan?.ReasonOf(reported) is { } reason)
-        {
-            return StatusOf(task, reported, reason);
-        }
+    public TaskStatusInfo StatusOfEnd(ClusterTask task, TaskState drawn, TaskState reported) =>
+        task.Plan?.ReasonOf(reported) is { } reason
+            ? StatusOf(task, reported, reason)
+            : UsualStatusOf(task, drawn, reported);
 
-        if (drawn == reported)
+    /// <summary>The usual status of a state, also for a framework that gets TASK_LOST in its place.
+    /// </summary>
+    public TaskStatusInfo UsualStatusOf(ClusterTask task, TaskState state, TaskState reported)
+    {
+        if (state == reported)
         {
             return Statuses.Usual(task, reported);
         }
 
-        if (drawn == TaskState.GoneByOperator)
+        if (state == TaskState.GoneByOperator)
         {
             return Statuses.MarkedGone(task, reported, TaskStatusReason.AgentRemoved);
         }
 
-        return Statuses.Usual(task, drawn) with { State = reported };
+        return Statuses.Usual(task, state) with { State = reported };
     }
 
     /// <summary>The status for a state and a reason, as the source of that reason reports

@@ -66,7 +66,7 @@ public sealed record TaskStateOptions
 
     /// <summary>
     /// Whether drawn DROPPED, GONE, GONE_BY_OPERATOR and UNREACHABLE become TASK_LOST for
-    /// frameworks without PARTITION_AWARE.
+    /// frameworks without PARTITION_AWARE. The states that the console's keys force do so, too.
     /// </summary>
     /// <value>Default false: the drawn state is sent as it is.</value>
     public bool FollowCapabilities { get; init; }

@@ -37,17 +37,24 @@ internal sealed class ForcedStates(Simulator simulator)
     /// <param name="state">The state.</param>
     /// <param name="reason">The reason to give; null for the usual one.</param>
     /// <param name="message">The message to give; null for the usual one.</param>
+    /// <param name="followsCapabilities">Whether a framework without PARTITION_AWARE gets TASK_LOST
+    /// in place of a state of that capability.</param>
     public void Force(
-        ClusterTask task, TaskState state, TaskStatusReason? reason, string? message)
+        ClusterTask task,
+        TaskState state,
+        TaskStatusReason? reason,
+        string? message,
+        bool followsCapabilities)
     {
         if (Refuse(task, state) is not null)
         {
             return;
         }
 
+        var sent = followsCapabilities ? StateCapabilities.StateFor(task.Framework, state) : state;
         var usual = reason is { } given
-            ? simulator.Reasons.StatusOf(task, state, given)
-            : simulator.Statuses.Usual(task, state);
+            ? simulator.Reasons.StatusOf(task, state, given) with { State = sent }
+            : simulator.Reasons.UsualStatusOf(task, state, sent);
         var status = message is null ? usual : usual with { Message = message };
         if (IsOver(task))
         {

@@ -29,7 +29,10 @@ internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : 
     /// none.</summary>
     public Instant? LastHit { get; private set; }
 
-    private TaskState End => ratio.Name switch
+    private TaskState End => StateOf(ratio);
+
+    /// <summary>The state in which a failure ratio ends tasks.</summary>
+    public static TaskState StateOf(EmulationSetting ratio) => ratio.Name switch
     {
         "task_dropped" => TaskState.Dropped,
         "task_lost" => TaskState.Lost,

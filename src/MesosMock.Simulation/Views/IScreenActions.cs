@@ -9,8 +9,10 @@ internal interface IScreenActions
     void ActForKey(string line, Action<CallReply> take);
 
     /// <inheritdoc cref="IClusterConsole.Check"/>
-    void FindRefusals(IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take);
+    void FindRefusals(
+        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionRefusal?>> take);
 
     /// <inheritdoc cref="IClusterConsole.Foretell"/>
-    void Forecast(IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take);
+    void Forecast(
+        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionSentence?>> take);
 }

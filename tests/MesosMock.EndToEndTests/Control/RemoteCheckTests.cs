@@ -109,7 +109,8 @@ public sealed class RemoteCheckTests
         using var client = new ControlClient(new("http://mock"), mock);
         var remote = new RemoteActions(client, new(new("http://mock")));
 
-        var checks = await remote.CheckAsync(["agents kill S0"], CancellationToken.None);
+        var checks =
+            await remote.CheckAsync(["agents kill S0"], isTyped: false, CancellationToken.None);
 
         Assert.Equal(shown, SentenceText.Of(Assert.Single(checks.Refusals)!));
         Assert.Equal([null], checks.Forecasts);
@@ -125,7 +126,8 @@ public sealed class RemoteCheckTests
         var refusal = new TaskCompletionSource<ActionRefusal?>();
 
         master.Console.Check(lines, all => reason.SetResult(all[0]));
-        ((IScreenActions)master.Console).FindRefusals(lines, all => refusal.SetResult(all[0]));
+        ((IScreenActions)master.Console)
+            .FindRefusals(lines, isTyped: false, all => refusal.SetResult(all[0]));
 
         Assert.EndsWith("is dead already", await reason.Task.WaitAsync(Patience.Max));
         var ofScreen = await refusal.Task.WaitAsync(Patience.Max);

@@ -89,7 +89,8 @@ public sealed class RemoteClusterTests
         await control.ActAsync(Kill);
 
         var refused = await Assert.ThrowsAsync<ControlException>(() => control.ActAsync(Kill));
-        var checks = await control.ExamineAsync([Kill, "agents kill agent(S1)"], default);
+        var checks =
+            await control.ExamineAsync([Kill, "agents kill agent(S1)"], isTyped: true, default);
 
         Assert.Equal("agent S0 is dead already", refused.Message);
         Assert.Equal("agent S0 is killed already", refused.ShownMessage);
@@ -282,7 +283,7 @@ public sealed class RemoteClusterTests
 
         public Task<IReadOnlyList<string?>> ForecastAsync(params string[] lines) =>
             AskAsync<IReadOnlyList<string?>>(take => Cluster.Forecast(
-                lines, all => take([.. all.Select(sentence => sentence?.Text)])));
+                lines, isTyped: true, all => take([.. all.Select(sentence => sentence?.Text)])));
 
         public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 

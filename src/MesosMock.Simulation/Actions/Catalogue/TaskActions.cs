@@ -9,6 +9,7 @@ internal sealed class TaskAction(ActionInfo info)
     public const string ForceName = "tasks force";
     public const string State = "state";
     public const string Illegal = "illegal";
+    public const string FollowCapabilities = "follow-capabilities";
     public const string Rate = "rate";
     public const string After = "after";
 
@@ -39,6 +40,10 @@ internal sealed class TaskAction(ActionInfo info)
                     "also for ended tasks, which breaks the protocol"),
                 new(Rate, ParameterType.Rate, "updates per second; default: all at once"),
                 new(After, ParameterType.Duration, "a delay, at most until a job's own end"),
+                new(
+                    FollowCapabilities,
+                    ParameterType.Flag,
+                    "as in Mesos: TASK_LOST for a framework without PARTITION_AWARE"),
             ],
             Danger = Danger.Lasting,
             Key = 'f',
@@ -137,6 +142,12 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var state = context.Arguments.State(State);
+        if (state == TaskState.Killing && context.Arguments.Flag(FollowCapabilities)
+            && StateCapabilities.Explain([task.Framework], state, isFollowed: true) is { } unsent)
+        {
+            return unsent;
+        }
+
         if (context.Simulator.Reasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
             && RefuseIfAwaited(task) is { } awaited)
         {
@@ -160,8 +171,16 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var delay = comesFromAgent ? DescribeDelay(tasks) : "";
-        return Around("reports ", tasks, $" as {EnumNames<TaskState>.Name(state)}{delay}");
+        return Around("reports ", tasks, $" as {DescribeState(tasks, context.Arguments)}{delay}");
     }
+
+    private static string DescribeState(IReadOnlyList<ClusterTask> tasks, ActionArguments given) =>
+        given.Flag(FollowCapabilities)
+            ? StateCapabilities.DescribeSent(FrameworksOf(tasks), given.State(State))
+            : EnumNames<TaskState>.Name(given.State(State));
+
+    private static IEnumerable<Framework> FrameworksOf(IReadOnlyList<ClusterTask> tasks) =>
+        tasks.Select(task => task.Framework);
 
     private static string Force(IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
@@ -171,9 +190,13 @@ internal sealed class TaskAction(ActionInfo info)
         var gap = given.Has(Rate) ? TimeSpan.FromSeconds(1 / given.Number(Rate)) : TimeSpan.Zero;
         var delay = given.OptionalDuration(After);
         var due = simulator.Now + (delay ?? TimeSpan.Zero);
+        var follows = given.Flag(FollowCapabilities);
+        context.Details.State = DescribeState(tasks, given);
+        context.Details.StoryNote = StateCapabilities.Explain(FrameworksOf(tasks), state, follows);
         foreach (var task in tasks)
         {
-            var update = new ForcedState(task, state, given.Reason(Reason), given.Text(Message));
+            var update =
+                new ForcedState(task, state, given.Reason(Reason), given.Text(Message), follows);
             task.HasForcedEnd |= delay is not null && state.IsTerminal();
             var endsSooner = delay is not null
                 && task is { Stage: TaskStage.Running, StageTimer.IsWaiting: true }
@@ -191,7 +214,7 @@ internal sealed class TaskAction(ActionInfo info)
             due += gap;
         }
 
-        var effect = $"forced to {EnumNames<TaskState>.Name(state)}";
+        var effect = $"forced to {context.Details.State}";
         effect += delay is null ? "" : $" after {given.Text(After)}";
         return given.Text(Rate) is { } rate ? $"{effect} at {rate}" : effect;
     }
@@ -308,7 +331,11 @@ internal sealed class TaskAction(ActionInfo info)
     /// <summary>Forces a task into a state with one status update, now or after a delay, unless the
     /// task has ended by then.</summary>
     private sealed class ForcedState(
-        ClusterTask task, TaskState state, TaskStatusReason? reason, string? message) : Timer
+        ClusterTask task,
+        TaskState state,
+        TaskStatusReason? reason,
+        string? message,
+        bool followsCapabilities) : Timer
     {
         private readonly bool _wasOver = ForcedStates.IsOver(task);
 
@@ -317,7 +344,7 @@ internal sealed class TaskAction(ActionInfo info)
             var hasEndedMeanwhile = !_wasOver && ForcedStates.IsOver(task);
             if (!hasEndedMeanwhile)
             {
-                simulator.ForcedStates.Force(task, state, reason, message);
+                simulator.ForcedStates.Force(task, state, reason, message, followsCapabilities);
             }
         }
     }

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Globalization;
-using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Actions;
 
@@ -16,7 +15,7 @@ internal static class AnswerText
             _ when line.Action is FaultShortcut =>
                 FaultShortcutText.AnswerOf(line, details, outcome.Facts.WaitsForLaunch),
             "agents" => OfAgents(line, details) + DescribeWait(details),
-            "tasks" => OfTasks(line, details.Targets),
+            "tasks" => OfTasks(line, details),
             "offers" or "resources" => OfOffers(line, details),
             "frameworks" => OfFrameworks(line, details),
             "fault" => OfFault(line, details, outcome),
@@ -103,12 +102,12 @@ internal static class AnswerText
         return $"but {who} will refuse to start: {refusal}{remedy}";
     }
 
-    private static string OfTasks(ParsedAction line, TargetNames names)
+    private static string OfTasks(ParsedAction line, ActionDetails details)
     {
-        var tasks = names.Long;
+        var tasks = details.Targets.Long;
         return line.Action.Info.Name switch
         {
-            TaskAction.ForceName => DescribeForce(line, tasks),
+            TaskAction.ForceName => DescribeForce(line, tasks, details.State),
             "tasks kill" => $"{tasks} killed",
             "tasks message" => $"{tasks} sent a message",
             "tasks crash" => $"{tasks} crashed",
@@ -123,10 +122,9 @@ internal static class AnswerText
         };
     }
 
-    private static string DescribeForce(ParsedAction line, string tasks)
+    private static string DescribeForce(ParsedAction line, string tasks, string state)
     {
         var given = line.Arguments;
-        var state = EnumNames<TaskState>.Name(given.State(TaskAction.State));
         var delay = given.Has(TaskAction.After) ? $" after {given.Words(TaskAction.After)}" : "";
         var rate = given.Has(TaskAction.Rate)
             ? $", {Number(given.Number(TaskAction.Rate))} each second"

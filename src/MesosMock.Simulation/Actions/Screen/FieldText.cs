@@ -96,7 +96,7 @@ internal static class FieldText
         parameter.Type is ParameterType.State or ParameterType.Json or ParameterType.Mode
         || parameter is { IsPositional: true, Type: ParameterType.Integer }
         || parameter.Name is FaultShortcut.Next or ShortageAction.Share or AddFault.Id
-            or AddFault.Target or BreakActions.Expression
+            or AddFault.Target or BreakActions.Expression or TaskAction.FollowCapabilities
         || line.Action is UndoAction
         || ShortageAction.IsEnd(line);
 
