@@ -43,6 +43,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StoryCause Cause => cause;
 
+    /// <inheritdoc cref="ActionResult.StoryNote"/>
+    public string? Note { get; init; }
+
     public StorySteps Steps { get; } = new(head.Time);
 
     public StoryEnd End { get; } = new(head.Time, cause, simulator);
@@ -494,6 +497,11 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         {
             var text = $"{Counts.Of(LackBefore, "task")} had been missing before this action";
             yield return new(after, StoryStepKind.Cluster, text, IsCaused: false);
+        }
+
+        if (Note is not null)
+        {
+            yield return new(after, StoryStepKind.Cluster, StorySteps.Keep(Note), IsCaused: false);
         }
 
         var isLasting = End.OpenProblem?.Length >= LastingProblem.LengthMin;

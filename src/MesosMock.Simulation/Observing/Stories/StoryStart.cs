@@ -76,7 +76,17 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
                 || action.Action.Info.Noun == SchedulerActions.Noun,
             HasReachedTask = HasFailedTasks(rules),
         };
-        return new(head, cause, simulator);
+        return new(head, cause, simulator) { Note = result.StoryNote ?? ExplainStates(ratios) };
+    }
+
+    /// <summary>Says if a ratio draws a state whose capability a framework lacks.</summary>
+    private string? ExplainStates(SettingValue[] ratios)
+    {
+        var frameworks = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom);
+        var isFollowed = simulator.Ratios.FollowCapabilities;
+        return ratios.Select(ratio => ServiceDraws.StateOf(ratio.Key))
+            .Select(state => StateCapabilities.Explain(frameworks, state, isFollowed))
+            .FirstOrDefault(note => note is not null);
     }
 
     private StoryKind FindKind()
