@@ -78,6 +78,7 @@ internal abstract class TargetedAction<T>(
         var skipped = found.Count - eligible.Length;
         context.Details.LeftOut = context.Line.Mode == TargetMode.All ? skipped : 0;
         context.Details.Targets = TargetNames.Of(Kind, targets, context);
+        context.Simulator.Observers.OnTargetsChosen(targets);
         var effect = ActOnAll is null ? ActOnEach(targets, context) : ActOnAll(targets, context);
         if (skipped > 0)
         {

@@ -135,8 +135,15 @@ internal sealed class FailureSources(Simulator simulator)
 
     public void BeforeFiring(FaultRule rule, IReadOnlyList<FaultSubject> targets)
     {
+        if (rule.Options.DryRun)
+        {
+            return;
+        }
+
+        simulator.Observers.OnFiringDue(rule, targets);
+
         // Which tasks an agent has is chance, so those failures count whoever has added the rule.
-        if (rule.Options.DryRun || !(rule.IsConfigured || rule.Definition.FailsAgents))
+        if (!rule.IsConfigured && !rule.Definition.FailsAgents)
         {
             return;
         }

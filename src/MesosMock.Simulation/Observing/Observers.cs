@@ -181,6 +181,13 @@ internal sealed class Observers
         }
     }
 
+    /// <summary>Tells the stories whom a fault is about to hit.</summary>
+    public void OnFiringDue(FaultRule rule, IReadOnlyList<FaultSubject> targets) =>
+        Stories.Reach.BeforeFiring(rule, targets);
+
+    /// <summary>Tells the stories whom the running action is about to hit.</summary>
+    public void OnTargetsChosen(IEnumerable<object> targets) => Stories.Reach.OnTargets(targets);
+
     public void OnTimerDue(Timer timer) => Linter?.Turn.Begin(timer);
 
     public void OnTimerFired() => Linter?.Turn.End();

@@ -66,6 +66,7 @@ internal static class StoryCopies
             IsAmidFailures = codec.Flag(source?.IsAmidFailures),
             Stops = codec.List(source?.Stops, CopyStop),
             CauseAtStop = codec.TextOrNull(source?.CauseAtStop),
+            Frameworks = codec.List(source?.Frameworks, CopyFramework),
         };
     }
 
@@ -92,6 +93,11 @@ internal static class StoryCopies
         CannotEnd = codec.Flag(source?.CannotEnd),
         IsProbed = codec.Flag(source?.IsProbed),
     };
+
+    private static StoryFramework CopyFramework(ViewCodec codec, StoryFramework? source) => new(
+        new(codec.Name(source?.Id.Value)),
+        codec.Name(source?.Name),
+        codec.Flag(source?.IsBlamed));
 
     private static StoryMoment CopyMoment(ViewCodec codec, StoryMoment? source) => new(
         codec.Number(source?.Staging),

@@ -185,6 +185,10 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// that.</summary>
     public string? CauseAtStop { get; init; }
 
+    /// <summary>The frameworks that the failure has hit, in the order of their first hits. Empty
+    /// before a hit, and from an older mock.</summary>
+    public IReadOnlyList<StoryFramework> Frameworks { get; init; } = [];
+
     /// <summary>The verdict that people see. A doubt that may still end leaves a story open.
     /// </summary>
     public Verdict ShownVerdict => VerdictSoFar ?? Verdict switch

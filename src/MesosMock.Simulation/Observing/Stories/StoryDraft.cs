@@ -52,6 +52,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StoryHits Hits { get; } = new(simulator);
 
+    public HitFrameworks Frameworks { get; } = new(simulator);
+
     public StoryStops Stops { get; } = new(head, simulator);
 
     public IEnumerable<long> Related => _related;
@@ -467,6 +469,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             HasAllowedExit = facts.FrameworkEnd is { IsAllowed: true, ExitCode: not null },
             VerdictSoFar = soFar?.Verdict,
             IsAmidFailures = ongoing is not null && IsFollowed,
+            Frameworks =
+                Frameworks.Describe((End.Problem ?? End.Weakness)?.Framework, Worst?.Framework),
         };
         _view = new CachedView(story, pending);
         return story;

@@ -39,6 +39,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public ToldFailures Told { get; } = new(simulator);
 
+    public FailureReach Reach => field ??= new(Causes, simulator);
+
     public bool IsEmpty => _stories.OfActions.Count == 0;
 
     public bool IsFollowing => _stories.IsActionUndecided;
@@ -100,7 +102,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private ActionEffects Effects => field ??= new(_stories, judges, simulator);
 
-    private FrameworkEnds Ends => field ??= new(_stories, judges, simulator);
+    private StoryPoll Polls => field ??= new(_stories, judges, simulator);
 
     private FailureProgress Progress => field ??= new(_stories.OfActions, simulator);
 
@@ -124,6 +126,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         TakeBaselines(info);
         _entriesOfRunningAction = [];
         _firedByAction = null;
+        Reach.BeforeAction();
         _moment = judges.Tested is { } tested
             ? StoryMoment.Of(tested, simulator) with { WasAway = judges.IsTestedAway }
             : null;
@@ -151,6 +154,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         _rate.Add(Now);
+        story.Frameworks.Add(hit);
         Causes.Due = hit.Fault is null ? story : null;
         if (story.End.Judgement.Verdict != Verdict.Fail)
         {
@@ -205,6 +209,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         if (story is not null)
         {
             story.Hits.Add(hit);
+            story.Frameworks.Add(hit);
             _stories.Add(story);
             Follow(story);
             Effects.OnOperatorCall(story);
@@ -223,6 +228,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _entriesOfRunningAction = null;
         if (entries is null || result is null)
         {
+            Reach.AfterAction(action.Action.Info, story: null, repaired);
             return;
         }
 
@@ -230,6 +236,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         var earlierJudgement = storyWithProblem?.End.Judgement;
         var start = new StoryStart(action, result, simulator) { IsStep = repaired is not [] };
         var own = start.NeedsOwnStory(entries) ? Begin(start) : null;
+        Reach.AfterAction(action.Action.Info, own, repaired);
         Effects.OnAction(result, own, repaired);
         if (repaired is not [])
         {
@@ -272,6 +279,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         Lapses.Watch(entry, Causes, simulator);
         var cause = Causes.Trace(entry);
+        cause?.Frameworks.OnEffect(entry);
         Progress.Observe(entry, cause);
         Told.Observe(entry, cause);
         var isRelevant = cause is not null || Uncaused.MayBeRelevant(entry);
@@ -322,6 +330,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         {
             story.Cause.HasReachedTask = true;
             story.End.Failures.OnHit(task);
+            story.Frameworks.Add(task.Framework);
             GiveMoreTime(story);
             NoteChange(simulator.Now);
         }
@@ -375,7 +384,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             _hasChanged = false;
         }
 
-        Ends.Update();
+        Polls.Ends.Update();
     }
 
     /// <summary>Judges the open stories by the new expectation. A story that is over keeps its
@@ -558,34 +567,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             _stories.Undecided.ToList().ForEach(StopFollowing);
         }
 
-        var changedAt = _hasChanged ? _changedAt : simulator.Now;
-        var judgement = judges.Poll(changedAt);
-        judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
-        Ends.Update();
-        _stories.FindFailing();
-        var running = LastLine.DescribeRunning(judges);
-        var work = judges.DescribeWork();
-        if (judges.TestedJudge is { } judge)
-        {
-            _stories.Followed.ForEach(story => story.ExplainCounts(judge.Jobs));
-        }
-
-        foreach (var story in _stories.Undecided)
-        {
-            story.OnWork(work);
-            if (judges.All.FirstOrDefault() is { } tested)
-            {
-                story.OnJobs(tested.Jobs.Account);
-            }
-
-            story.End.WasAmidFailures |= KeepsFailing;
-            story.OnJudgement(judgement, changedAt, running, _stories.Followed);
-        }
-
+        var decided = Polls.Run(_hasChanged ? _changedAt : simulator.Now);
         _hasChanged = false;
         _polledAt = Now;
-
-        var decided = _stories.Undecided.FindAll(story => story.IsDecidedBy(judgement));
         decided.ForEach(StopFollowing);
         if (!NeedsTurns)
         {
