@@ -37,6 +37,13 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
         set => Set(ref field, value);
     }
 
+    /// <summary>Whether the framework comes from a saved state, and has not subscribed since.
+    /// </summary>
+    public bool IsCopied { get; set; }
+
+    /// <summary>Whether a scheduler outside the mock has subscribed as this framework.</summary>
+    public bool HasSubscribed => !IsPhantom && !IsCopied;
+
     public bool CanAnswer => IsConnected && !IsPhantom;
 
     public Instant RegisteredAt

@@ -376,6 +376,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
     {
         simulator.FrameworkTable.Bind(framework, streamId);
         framework.IsPhantom = simulator.InternalStreams.Contains(streamId);
+        framework.IsCopied = false;
         simulator.PendingStatuses.RemoveAll(framework.Tasks, framework.Operations);
         StopWaitingFor(framework);
         framework.Metrics.CountCall(CallType.Subscribe);

@@ -102,7 +102,11 @@ internal sealed class Inheritance(Simulator simulator)
             return;
         }
 
-        var framework = new Framework(id, info, registeredAt: default) { IsRecovered = true };
+        var framework = new Framework(id, info, registeredAt: default)
+        {
+            IsRecovered = true,
+            IsCopied = true,
+        };
         simulator.FrameworkTable.Add(framework);
         RoleSubscriptions.Apply(simulator, framework, suppressed: [], constraints: null);
         simulator.Note(framework, $"Recovered framework {id.Value} ({info.Name})");

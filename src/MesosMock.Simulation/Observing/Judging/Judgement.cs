@@ -326,6 +326,9 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     public static Doubt OfEarlierAbsence(string name) =>
         NoFramework with { Detail = $"{name} was disconnected already, and has not come back" };
 
+    public static Doubt OfUntested(string name) =>
+        NoFramework with { Detail = $"{name} was not subscribed, so it was not tested" };
+
     public static Doubt OfSameName(string name) => new(DoubtKind.SameName, name);
 
     public static Doubt Of(ActiveChange change) => new(DoubtKind.FaultActive, change.Text);
