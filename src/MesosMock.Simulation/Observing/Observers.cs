@@ -52,6 +52,9 @@ internal sealed class Observers
 
     public AwaitedFramework Awaited { get; }
 
+    /// <inheritdoc cref="Judges.Tested"/>
+    public Framework? Tested => _judges.Tested;
+
     /// <summary>The user's condition for a healthy framework; null unless <c>[framework]</c> has
     /// the setting <c>healthy</c>.</summary>
     public HealthCondition? Health { get; private set; }
@@ -101,8 +104,10 @@ internal sealed class Observers
 
     /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
     /// </summary>
-    public TimeSpan? Cut(TimeSpan? timeLeft) =>
-        timeLeft is { } left && Linter?.FindTimeToError() is { } sooner
+    /// <param name="timeLeft">The time; null if no limit runs.</param>
+    /// <param name="isMeant">Chooses the frameworks by name; null for all.</param>
+    public TimeSpan? Cut(TimeSpan? timeLeft, Predicate<string>? isMeant = null) =>
+        timeLeft is { } left && Linter?.FindTimeToError(isMeant) is { } sooner
             ? Durations.Min(left, sooner)
             : timeLeft;
 

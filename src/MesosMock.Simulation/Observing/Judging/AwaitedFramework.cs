@@ -98,8 +98,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
     }
 
-    /// <summary>The verdict on the awaited framework. A pass also needs the other frameworks to
-    /// have recovered from the failure.</summary>
+    /// <summary>The verdict on the awaited framework. A pass also needs the other frameworks that
+    /// the failure has hit to have recovered.</summary>
     public Decision Decide(RecoveryQuestion question)
     {
         var own = Recovery.Decide(History, question);
@@ -108,14 +108,21 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             return own;
         }
 
-        if (judges.BystanderFailure is { } failure)
+        if (judges.BystanderVerdict is { Verdict: Verdict.Fail, Problem: { } failure })
         {
             return Recovery.Failed(failure);
         }
 
-        var others = AreStoriesOpen ? judges.All.Where(IsOfOtherFramework) : [];
+        var others = AreStoriesOpen ? judges.OfHit.Where(IsOfOtherFramework) : [];
         var ofOthers = others.Select(other => Recovery.Decide(other.History, question));
-        return ofOthers.FirstOrDefault(other => other.SoFar is null) ?? own;
+        if (ofOthers.FirstOrDefault(other => other.SoFar is null) is { } unsteady)
+        {
+            return unsteady;
+        }
+
+        return own.Judgement.Verdict == Verdict.Pass && judges.BystanderVerdict is { } weak
+            ? own with { Judgement = Verdicts.Weaken(own.Judgement, weak.Weakness) }
+            : own;
     }
 
     /// <param name="isPolled">Whether the stories have just polled their judges.</param>
@@ -227,7 +234,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         {
             // A new framework means that another test begins, so forget the previous test's
             // failures.
-            judges.BystanderFailure = null;
+            judges.BystanderVerdict = null;
             JudgedUpTo = simulator.Journal.Last;
         }
 

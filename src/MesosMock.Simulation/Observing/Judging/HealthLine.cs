@@ -217,7 +217,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var hasFailed = HasFailedStory(judge, problem);
         var hasCountdown = judge == _ofStories?.Judge && judge != _failed && !hasFailed
             && stories.HasUnfailedStory;
-        var timeLeft = hasCountdown ? simulator.Observers.Cut(_ofStories?.TimeLeft) : null;
+        var timeLeft = hasCountdown
+            ? simulator.Observers.Cut(_ofStories?.TimeLeft, name => name == Framework.Info.Name)
+            : null;
         var isFailing = hasFailed || IsPastPass(problem, judge.Jobs);
         return health with
         {

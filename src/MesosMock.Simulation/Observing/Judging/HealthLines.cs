@@ -36,7 +36,9 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
             _nextPollAt = now + judges.FullPause + ofLines;
         }
 
-        var tested = judges.Tested is { } first ? Find(first) : _lines.FirstOrDefault();
+        var tested = judges.Tested is { } first
+            ? Find(first)
+            : _lines.Find(line => !line.Framework.IsCopied);
         foreach (var line in _lines.Where(line => isDue || line.IsUnjudged))
         {
             line.Poll(isTested: line == tested, judges.IsSmallEnoughForCensus);

@@ -31,9 +31,9 @@ internal sealed class Judges(Simulator simulator)
 
     public HealthLines Lines => field ??= new(simulator, this);
 
-    /// <summary>How a framework other than the one under test has failed since the last action;
-    /// null if none has.</summary>
-    public Problem? BystanderFailure { get; set; }
+    /// <summary>The worst weak or failed verdict since the last action on a framework that a
+    /// failure has hit, other than the one under test; null for none.</summary>
+    public Judgement? BystanderVerdict { get; set; }
 
     /// <summary>Whether an action has caused the failure, so that a test may be waiting for its
     /// verdict. After a failure by the configuration, waits keep their own judge, and these judges
@@ -56,15 +56,16 @@ internal sealed class Judges(Simulator simulator)
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
+    /// <summary>The judges of the frameworks that the open stories are about.</summary>
+    public IEnumerable<Judge> OfHit =>
+        _watched.Where(watched => !watched.IsSpared).Select(watched => watched.Judge);
+
     /// <inheritdoc cref="WatchedFramework.IsAway"/>
     public bool IsTestedAway => _watched is [{ IsAway: true }];
 
-    /// <inheritdoc cref="Decision.IsLate"/>
-    public bool IsLate => _watched.Exists(watched => watched.IsLate);
-
     /// <summary>The framework under test; null without one.</summary>
     public Framework? Tested => All.FirstOrDefault()?.Framework
-        ?? simulator.FrameworkTable.Known.FirstOrDefault(known => !known.IsPhantom);
+        ?? simulator.FrameworkTable.Known.FirstOrDefault(known => known.HasSubscribed);
 
     /// <summary>Its judge, also after it has left; null without one.</summary>
     public Judge? TestedJudge => All.FirstOrDefault() ?? _departed;
@@ -72,6 +73,15 @@ internal sealed class Judges(Simulator simulator)
     /// <summary>Whether enough time has passed for the judges to poll again without slowing the
     /// cluster.</summary>
     public bool MayPoll => simulator.Observers.RealTime.Now >= _nextPollAt;
+
+    /// <inheritdoc cref="Decision.IsLate"/>
+    public bool IsLate(Predicate<Judge> isMeant) =>
+        _watched.Exists(watched => watched.IsLate && isMeant(watched.Judge));
+
+    /// <summary>The oldest judge of some frameworks, also after the tested one has left; null for
+    /// none.</summary>
+    public Judge? FindFirst(Func<Judge, bool> isMeant) =>
+        All.Append(_departed).OfType<Judge>().FirstOrDefault(isMeant);
 
     /// <summary>Takes the present state of each framework as its baseline.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
@@ -107,6 +117,7 @@ internal sealed class Judges(Simulator simulator)
             }
 
             watched.HasFailed = false;
+            watched.IsSpared = false;
             watched.Judge.AssumeBaseline(
                 learnsWork && takesCensus, watched.ReplicasAtFailure, earlier);
             watched.RestartLimit();
@@ -115,12 +126,31 @@ internal sealed class Judges(Simulator simulator)
         AddNewFrameworks(learnsWork && takesCensus);
     }
 
+    /// <summary>A failure is about to hit frameworks that the open stories have spared. What those
+    /// have done meanwhile was their own business, so they get new baselines.</summary>
+    public void RenewSpared(Predicate<Judge> isHit)
+    {
+        foreach (var watched in _watched.FindAll(one => one.IsSpared && isHit(one.Judge)))
+        {
+            var judge = watched.Judge;
+            watched.IsSpared = false;
+            if (judge.Framework.CanAnswer && judge != Awaited.Judge)
+            {
+                judge.AssumeBaseline(IsSmallEnoughForCensus, earlierReplicas: 0, judge.Steady);
+            }
+            else if (!judge.Framework.CanAnswer && watched != _watched[0])
+            {
+                _watched.Remove(watched);
+            }
+        }
+    }
+
     /// <summary>Takes the baseline of a framework that has left its tasks running, if no other is
     /// subscribed. When it comes back, it must replace what it has lost meanwhile.</summary>
     public void WatchAbsentFramework()
     {
         var framework = simulator.FrameworkTable.Known
-            .LastOrDefault(known => known is { IsPhantom: false, Tasks.Count: > 0 });
+            .LastOrDefault(known => known is { HasSubscribed: true, Tasks.Count: > 0 });
         if (_watched is [] && framework is not null)
         {
             Watch(framework, IsSmallEnoughForCensus).IsAway = true;
@@ -177,7 +207,7 @@ internal sealed class Judges(Simulator simulator)
     /// <summary>An action has run, so the time limits for recovery begin anew.</summary>
     public void OnAction()
     {
-        BystanderFailure = null;
+        BystanderVerdict = null;
         foreach (var watched in _watched)
         {
             watched.Judge.OnAction();
@@ -208,9 +238,7 @@ internal sealed class Judges(Simulator simulator)
     }
 
     /// <summary>Lets the judges inspect the current state of all frameworks.</summary>
-    /// <param name="changedAt">When tasks or streams last changed.</param>
-    /// <returns>The judgement on the framework that does worst.</returns>
-    public Judgement Poll(Instant changedAt)
+    public void Poll()
     {
         PlanNextPoll();
         var takesCensus = IsSmallEnoughForCensus;
@@ -232,10 +260,32 @@ internal sealed class Judges(Simulator simulator)
         {
             Awaited.Poll(isPolled: true);
         }
+    }
 
-        var judgements = _watched.ConvertAll(Decide);
-        Lines.OnStoryPoll(All.Zip(judgements), changedAt);
-        return Verdicts.Worst(judgements);
+    /// <summary>Judges the frameworks of the open stories after a poll. No time limit runs for the
+    /// others, and their lines on the board watch them as between two stories.</summary>
+    /// <param name="isHit">Whether an open story is about a framework.</param>
+    /// <param name="changedAt">When tasks or streams last changed.</param>
+    public List<(Judge Judge, Judgement Judgement)> Decide(
+        Predicate<Judge> isHit, Instant changedAt)
+    {
+        List<(Judge, Judgement)> judgements = [];
+        foreach (var watched in _watched)
+        {
+            watched.IsSpared = !isHit(watched.Judge);
+            if (watched.IsSpared)
+            {
+                watched.IsLate = false;
+                watched.RestartLimit();
+            }
+            else
+            {
+                judgements.Add((watched.Judge, Decide(watched)));
+            }
+        }
+
+        Lines.OnStoryPoll(judgements, changedAt);
+        return judgements;
     }
 
     private void PlanNextPoll()
@@ -322,10 +372,13 @@ internal sealed class Judges(Simulator simulator)
         if (watched.HasFailed)
         {
             watched.OnFailure();
-            if (ServesWaits && watched.Judge.Expected.IsBystander)
-            {
-                BystanderFailure = judgement.Problem;
-            }
+        }
+
+        var isWorse = watched.HasFailed
+            || (judgement.Verdict == Verdict.Weak && BystanderVerdict?.Verdict != Verdict.Fail);
+        if (isWorse && ServesWaits && watched.Judge.Expected.IsBystander)
+        {
+            BystanderVerdict = judgement;
         }
 
         return judgement;
@@ -350,6 +403,9 @@ internal sealed class Judges(Simulator simulator)
         public bool HasFailed { get; set; }
 
         public bool IsLate { get; set; }
+
+        /// <summary>Whether no open story was about the framework at the last poll.</summary>
+        public bool IsSpared { get; set; }
 
         /// <summary>Whether the framework has been away since before the failure.</summary>
         public bool IsAway { get; set; }

@@ -110,6 +110,10 @@ internal static class Verdicts
     public static Judgement OfEarlierAbsence(Problem absence) =>
         new(Verdict.Unclear, absence, Doubt.OfEarlierAbsence(absence.Framework));
 
+    /// <summary>A failure has hit a framework that was not there to answer it.</summary>
+    public static Judgement OfUntested(string framework) =>
+        new(Verdict.Unclear, Doubt: Doubt.OfUntested(framework));
+
     public static Judgement With(Judgement pass, string unverified) =>
         pass with { Unverified = [.. pass.Unverified, unverified] };
 

@@ -119,13 +119,14 @@ public sealed class Linter
 
     /// <summary>The obligations that frameworks still have time to meet before they become
     /// findings.</summary>
-    internal IEnumerable<Owed> FindOwed() =>
-        _frameworks.Values.SelectMany(framework => framework.FindOwed());
+    internal IEnumerable<(string Framework, Owed Owed)> FindOwed() => _frameworks.Values
+        .SelectMany(framework => framework.FindOwed(), (framework, owed) => (framework.Name, owed));
 
     /// <summary>The real time until the next error that only needs time to pass; null for none.
     /// </summary>
-    internal TimeSpan? FindTimeToError() =>
-        _frameworks.Values.Min(framework => framework.FindTimeToError());
+    internal TimeSpan? FindTimeToError(Predicate<string>? isMeant = null) => _frameworks.Values
+        .Where(framework => isMeant?.Invoke(framework.Name) ?? true)
+        .Min(framework => framework.FindTimeToError());
 
     internal WatchedFramework? Find(FrameworkId id) => _frameworks.GetValueOrDefault(id);
 

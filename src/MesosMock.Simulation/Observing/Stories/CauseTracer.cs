@@ -88,8 +88,12 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
 
     /// <summary>The story of the action that caused a journal entry, or else the newest story that
     /// was being recorded at that time.</summary>
-    public StoryDraft? FindByEntry(long entry) => FindRememberedCause(entry)
-        ?? stories.FindLast(story => WasRecording(story, entry));
+    /// <param name="entry">The entry.</param>
+    /// <param name="isMeant">Chooses the stories by the frameworks that they are about.</param>
+    public StoryDraft? FindByEntry(long entry, Predicate<HitFrameworks> isMeant) =>
+        FindRememberedCause(entry) is { } cause && isMeant(cause.Frameworks)
+            ? cause
+            : stories.FindLast(story => WasRecording(story, entry) && isMeant(story.Frameworks));
 
     /// <summary>The stories that may have led to some entries. The journal gives no cause for a
     /// framework's reaction, such as its SUBSCRIBE after a failover, so each story of that time

@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Finds the frameworks that an action or a fault hits at once. Unless its targets or its
 /// later effects tell them, those are all that are subscribed.</summary>
-internal sealed class FailureReach(CauseTracer causes, Simulator simulator)
+internal sealed class FailureReach(CauseTracer causes, Judges judges, Simulator simulator)
 {
     // Null unless an action with a story runs.
     private RunningAction? _running;
@@ -36,6 +36,17 @@ internal sealed class FailureReach(CauseTracer causes, Simulator simulator)
             _running?.Hit.Add(target);
             story?.Frameworks.Add(target);
         }
+
+        if (story is not null)
+        {
+            judges.RenewSpared(story.Frameworks.Includes);
+        }
+    }
+
+    public void BeforeHit(StoryDraft story, FailureHit hit)
+    {
+        story.Frameworks.Add(hit);
+        judges.RenewSpared(story.Frameworks.Includes);
     }
 
     /// <param name="action">The action that has run.</param>

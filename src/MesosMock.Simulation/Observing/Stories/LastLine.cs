@@ -14,9 +14,8 @@ internal sealed record LastLine(string Text)
 
     /// <summary>The end of a line that counts the tasks.</summary>
     /// <returns>Null without a framework.</returns>
-    public static string? DescribeRunning(Judges judges)
+    public static string? DescribeRunning(List<Judge> all)
     {
-        var all = judges.All.ToList();
         if (all.Count == 0)
         {
             return null;

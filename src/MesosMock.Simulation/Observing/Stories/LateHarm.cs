@@ -15,16 +15,16 @@ internal sealed class LateHarm(Judges judges, Simulator simulator)
     public void OnStoryOver(StoryDraft story, TimeSpan now)
     {
         _last = story;
-        _framework = judges.TestedJudge?.Framework.Id;
+        _framework = judges.FindFirst(story.Frameworks.Includes)?.Framework.Id;
         _overAt = now;
     }
 
     /// <summary>Keeps the last story's reasons in step with the account of jobs.</summary>
     public void UpdateReasons()
     {
-        if (judges.TestedJudge is { } judge && judge.Framework.Id == _framework)
+        if (judges.FindFirst(judge => judge.Framework.Id == _framework) is { } own)
         {
-            _last?.ExplainCounts(judge.Jobs);
+            _last?.ExplainCounts(own.Jobs);
         }
     }
 
@@ -38,7 +38,8 @@ internal sealed class LateHarm(Judges judges, Simulator simulator)
         }
 
         var known = story.End.Weakness is null ? Verdict.Pass : Verdict.Weak;
-        return judges.All.Any(judge => HasGivenUp(judge) || HasHarmedJob(judge)) ? story : null;
+        var hit = judges.All.Where(story.Frameworks.Includes);
+        return hit.Any(judge => HasGivenUp(judge) || HasHarmedJob(judge)) ? story : null;
 
         // Its user may stop a framework that has passed.
         bool HasGivenUp(Judge judge) => !judge.Framework.IsConnected && judge.HasWorkUndone

@@ -128,7 +128,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         if (framework.StreamId is null)
         {
             var text = $"the process of {framework.Info.Name} ended";
-            foreach (var story in Stories.Drafts.Where(story => story.IsFollowed))
+            foreach (var story in FindStories(framework.Info.Name).Where(one => one.IsFollowed))
             {
                 story.Add(simulator.Now, new StepText(StoryStepKind.Did, text), isCaused: false);
             }
@@ -183,7 +183,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         _stoppedId = framework.Id;
         _stoppedAt = simulator.Observers.RealTime.Now;
         Reason = FollowsFailureAtOnce() ? StopReason.Crash : reason;
-        foreach (var story in Reason == StopReason.User ? Stories.Drafts : [])
+        foreach (var story in Reason == StopReason.User ? FindStories(Last.Framework) : [])
         {
             story.Stops.OnStop(Last, story);
         }
@@ -192,11 +192,14 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     private void End(ManualStop stop)
     {
         Last = stop;
-        foreach (var story in Stories.Drafts)
+        foreach (var story in FindStories(stop.Framework))
         {
             story.OnReturn(stop);
         }
     }
+
+    private IEnumerable<StoryDraft> FindStories(string framework) =>
+        Stories.Drafts.Where(story => story.Frameworks.Includes(framework));
 
     /// <summary>Under a ratio, any stop may follow one of its failures by chance.</summary>
     private bool FollowsFailureAtOnce() => !Stories.KeepsFailing && Stories.Drafts.Any(story =>

@@ -42,7 +42,8 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
             // Amid lasting failures, the time since the last calm belongs to no single recovery, so
             // the story's own tasks must have been late.
             var took = story.End.Failures.Longest / simulator.Clock.Speed;
-            var isLate = judges.IsLate && (stories.Failing is [] || took > timeForPass);
+            var isLate = judges.IsLate(story.Frameworks.Includes)
+                && (stories.Failing is [] || took > timeForPass);
             if (isLate || story.End.Weakness is not null)
             {
                 story.End.RuleOutPass();

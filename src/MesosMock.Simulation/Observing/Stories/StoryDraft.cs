@@ -182,6 +182,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return;
         }
 
+        Frameworks.Add(finding);
         Add(now, StepOf(finding), isCaused: false);
         _findings.Add((finding, now));
         OfRepair?.Add(finding, now, cited);
@@ -382,7 +383,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         if (End.Problem is not null && followed.Contains(this))
         {
-            var others = followed.Where(one => one != this && one.Head.Kind != StoryKind.Step);
+            var others = followed.Where(one => one != this && one.Head.Kind != StoryKind.Step
+                && one.Frameworks.Overlaps(Frameworks));
             _overlaps.UnionWith(others.Select(other => other.Head.Sequence));
         }
     }
@@ -469,11 +471,20 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             HasAllowedExit = facts.FrameworkEnd is { IsAllowed: true, ExitCode: not null },
             VerdictSoFar = soFar?.Verdict,
             IsAmidFailures = ongoing is not null && IsFollowed,
-            Frameworks =
-                Frameworks.Describe((End.Problem ?? End.Weakness)?.Framework, Worst?.Framework),
+            Frameworks = DescribeFrameworks(decision.Judgement.Verdict),
         };
         _view = new CachedView(story, pending);
         return story;
+    }
+
+    private StoryFramework[] DescribeFrameworks(Verdict verdict)
+    {
+        // Beside one framework's failure, another's warning or passing problem decides nothing.
+        var isFail = verdict == Verdict.Fail;
+        var problem = !isFail || End.Judgement.Verdict == Verdict.Fail ? End.Problem : null;
+        var weakness = isFail ? null : End.Weakness;
+        var finding = !isFail || Worst?.Severity == Severity.Error ? Worst : null;
+        return Frameworks.Describe(verdict, (problem ?? weakness)?.Framework, finding?.Framework);
     }
 
     /// <summary>The calm time runs from the last change, and from the action's last effect.

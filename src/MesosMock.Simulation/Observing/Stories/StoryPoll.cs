@@ -1,6 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Polls the judges, and passes their judgements to the undecided stories.</summary>
+/// <summary>Polls the judges, and gives each undecided story the judgement on the frameworks that
+/// its failure has hit.</summary>
 internal sealed class StoryPoll(KeptStories stories, Judges judges, Simulator simulator)
 {
     public FrameworkEnds Ends { get; } = new(stories, judges, simulator);
@@ -9,29 +10,48 @@ internal sealed class StoryPoll(KeptStories stories, Judges judges, Simulator si
     /// <returns>The stories that have their verdicts now.</returns>
     public List<StoryDraft> Run(Instant changedAt)
     {
-        var judgement = judges.Poll(changedAt);
-        judgement = judgement with { TimeLeft = simulator.Observers.Cut(judgement.TimeLeft) };
+        judges.Poll();
+        var all = judges.All.ToList();
+        stories.Undecided.ForEach(story => story.Frameworks.OnPoll(all, story.Cause));
+        var judgements = judges.Decide(IsHit, changedAt);
         Ends.Update();
         stories.FindFailing();
-        var running = LastLine.DescribeRunning(judges);
-        var work = judges.DescribeWork();
-        if (judges.TestedJudge is { } judge)
+        foreach (var story in stories.Followed)
         {
-            stories.Followed.ForEach(story => story.ExplainCounts(judge.Jobs));
+            if (judges.FindFirst(story.Frameworks.Includes) is { } first)
+            {
+                story.ExplainCounts(first.Jobs);
+            }
         }
 
+        var work = judges.DescribeWork();
+        List<StoryDraft> decided = [];
         foreach (var story in stories.Undecided)
         {
+            var frameworks = story.Frameworks;
+            var judgement = frameworks.Judge(judgements, story.Cause);
+            var timeLeft = simulator.Observers.Cut(judgement.TimeLeft, frameworks.Includes);
+            judgement = judgement with { TimeLeft = timeLeft };
             story.OnWork(work);
-            if (judges.All.FirstOrDefault() is { } tested)
+            if (all is [var tested, ..])
             {
                 story.OnJobs(tested.Jobs.Account);
             }
 
-            story.End.WasAmidFailures |= stories.Failing.Count > 0;
+            story.End.WasAmidFailures |=
+                stories.Failing.Exists(other => other.Frameworks.Overlaps(frameworks));
+            var running = LastLine.DescribeRunning(all.FindAll(frameworks.Includes));
             story.OnJudgement(judgement, changedAt, running, stories.Followed);
+            if (story.IsDecidedBy(judgement))
+            {
+                decided.Add(story);
+            }
         }
 
-        return stories.Undecided.FindAll(story => story.IsDecidedBy(judgement));
+        return decided;
     }
+
+    /// <summary>Without an open story, a poll is for all frameworks.</summary>
+    private bool IsHit(Judge judge) => stories.Undecided is []
+        || stories.Undecided.Exists(story => story.Frameworks.Includes(judge));
 }

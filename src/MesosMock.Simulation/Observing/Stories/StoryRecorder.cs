@@ -39,7 +39,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public ToldFailures Told { get; } = new(simulator);
 
-    public FailureReach Reach => field ??= new(Causes, simulator);
+    public FailureReach Reach => field ??= new(Causes, judges, simulator);
 
     public bool IsEmpty => _stories.OfActions.Count == 0;
 
@@ -78,8 +78,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             }
 
             var allOwed = simulator.Observers.Linter?.FindOwed() ?? [];
-            var owedByStory =
-                allOwed.ToLookup(owed => Causes.FindByEntry(owed.Entry), owed => owed.Text);
+            var owedByStory = allOwed.ToLookup(
+                one => Causes.FindByEntry(one.Owed.Entry, hit => hit.Includes(one.Framework)),
+                one => one.Owed.Text);
             var ongoing = KeepsFailing ? judges.Lines.FindLastingProblem() : null;
             return _stories.All
                 .ConvertAll(story => story.View(owedByStory[story].FirstOrDefault(), ongoing));
@@ -154,7 +155,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         _rate.Add(Now);
-        story.Frameworks.Add(hit);
+        Reach.BeforeHit(story, hit);
         Causes.Due = hit.Fault is null ? story : null;
         if (story.End.Judgement.Verdict != Verdict.Fail)
         {
@@ -237,6 +238,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         var start = new StoryStart(action, result, simulator) { IsStep = repaired is not [] };
         var own = start.NeedsOwnStory(entries) ? Begin(start) : null;
         Reach.AfterAction(action.Action.Info, own, repaired);
+        own?.LackBefore = judges.All.Where(own.Frameworks.Includes).Sum(judge => judge.Lack);
         Effects.OnAction(result, own, repaired);
         if (repaired is not [])
         {
@@ -343,7 +345,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         if (!finding.IsIgnored)
         {
             var newest = evidence.Where(entry => entry > 0).DefaultIfEmpty(simulator.Journal.Last);
-            Causes.FindByEntry(newest.Max())?.Add(finding, simulator.Now, Causes.FindAll(evidence));
+            var story = Causes.FindByEntry(newest.Max(), hit => hit.Includes(finding));
+            story?.Add(finding, simulator.Now, Causes.FindAll(evidence));
         }
     }
 
@@ -427,6 +430,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         _stories.Undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
+        judges.RenewSpared(_ => true);
         new StoryBaselines(_stories, judges, simulator).Take(action);
     }
 
@@ -471,7 +475,6 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             story.Hits.Add(hit);
         }
 
-        story.LackBefore = judges.All.Sum(judge => judge.Lack);
         _stories.Add(story);
         Follow(story);
         return story;

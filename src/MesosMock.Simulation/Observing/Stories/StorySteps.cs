@@ -15,7 +15,7 @@ internal sealed class StorySteps(Instant start)
     private const int CharactersMax = 200;
 
     // Bounds the memory of a story, since frameworks choose names of any length.
-    private const int KeptCharactersMax = 8 * CharactersMax;
+    public const int KeptCharactersMax = 8 * CharactersMax;
 
     private static readonly TimeSpan SameLineGapMax = TimeSpan.FromSeconds(3);
 
