@@ -17,7 +17,6 @@ internal sealed class FailureCount(Simulator simulator)
 
     private readonly HashSet<(TaskId Id, Instant LaunchedAt)> _hit = [];
     private readonly Queue<(TaskId Id, Instant LaunchedAt)> _hitOrder = new();
-    private readonly HashSet<string> _frameworks = [];
     private readonly LinkedDictionary<Work, Gap> _gaps = new();
 
     // The gaps that a lost task has closed by its own return. Its framework may yet kill it.
@@ -62,10 +61,6 @@ internal sealed class FailureCount(Simulator simulator)
         }
     }
 
-    /// <summary>Whether the failure has hit only the tasks of other frameworks.</summary>
-    public bool HasSpared(Framework framework) =>
-        Tasks > 0 && !_frameworks.Contains(framework.Info.Name);
-
     /// <summary>Whether the cause has hit a task's work, and that does not run yet.</summary>
     public bool Lacks(ClusterTask task) => _gaps.Contains(WorkOf(task));
 
@@ -77,7 +72,6 @@ internal sealed class FailureCount(Simulator simulator)
         {
             Count++;
             Tasks++;
-            _frameworks.Add(task.Framework.Info.Name);
         }
 
         // The work of a replaced task goes on without it, and a known task needs only one recovery.

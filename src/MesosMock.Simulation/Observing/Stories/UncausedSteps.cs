@@ -42,7 +42,7 @@ internal sealed class UncausedSteps(KeptStories kept, Simulator simulator)
             return;
         }
 
-        foreach (var story in _followed)
+        foreach (var story in FindFollowers(entry.Framework))
         {
             story.Add(entry.Time, text, isCaused: false);
             if (entry is { Type: "KILL", Task: { } killed })
@@ -58,13 +58,13 @@ internal sealed class UncausedSteps(KeptStories kept, Simulator simulator)
     public void AddLaunch(ClusterTask task, bool isAmidFailures)
     {
         var isService = simulator.Observers.IsService(task);
-        foreach (var story in _followed)
+        foreach (var story in FindFollowers(task.Framework.Info.Name))
         {
             var failures = story.End.Failures;
             var isStep = isAmidFailures && task.Replaces is not null
                 ? failures.Lacks(task)
                 : isService || story.IsContinuedBy(task);
-            if (isStep && !failures.HasSpared(task.Framework))
+            if (isStep)
             {
                 story.AwaitUpdateOf(task.Id.Value);
                 story.Add(task.LaunchedAt, StepText.OfLaunch(task), isCaused: false);
@@ -72,11 +72,14 @@ internal sealed class UncausedSteps(KeptStories kept, Simulator simulator)
         }
     }
 
+    private IEnumerable<StoryDraft> FindFollowers(string? framework) =>
+        _followed.Where(story => !story.Frameworks.Spares(framework));
+
     private void AddUpdate(in JournalEntry update, StepText text, string task)
     {
         // A repeated update belongs to the story that has the first copy.
         var isKnown = kept.All.TakeLast(KeptStories.FollowedMax).Any(recent => recent.Knows(task));
-        var stories = isKnown ? _followed.Where(story => story.Knows(task)) : _followed;
+        var stories = FindFollowers(update.Framework).Where(story => !isKnown || story.Knows(task));
 
         // The count of a cause that goes on says that its replacements run.
         var isRoutine = update.Healthy is not false
