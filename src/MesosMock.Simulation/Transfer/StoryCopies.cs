@@ -189,6 +189,7 @@ internal static class StoryCopies
         Output = codec.List(source?.Output, (part, item) => part.Text(item, "line")),
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
         Labels = codec.List(source?.Labels, RecordCopies.CopyLabel),
+        BeginsWithOwner = codec.Flag(source?.BeginsWithOwner),
     };
 
     public static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(

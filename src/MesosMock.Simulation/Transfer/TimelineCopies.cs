@@ -27,6 +27,7 @@ internal static class TimelineCopies
         IsService = codec.Flag(source?.IsService),
         LaunchedAt = codec.Real(source?.LaunchedAt),
         TaskHasTwin = codec.Flag(source?.TaskHasTwin),
+        Owner = codec.Text(source?.Owner),
     };
 
     private static Stretch CopyStretch(ViewCodec codec, Stretch? source) => new(

@@ -85,6 +85,10 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// framework.</summary>
     public Problem? AtWorst { get; init; }
 
+    /// <summary>Whether its sentences begin with the framework's name, as there are several.
+    /// </summary>
+    public bool BeginsWithOwner { get; init; }
+
     /// <summary>How many tasks are missing, if that is the problem.</summary>
     public int Lack => Tasks is [] ? (int)(Expected - Found) : Tasks.Count;
 

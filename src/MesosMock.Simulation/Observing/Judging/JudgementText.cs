@@ -102,6 +102,11 @@ internal static class JudgementText
     /// <summary>Describes a framework's problem as the reason for a verdict.</summary>
     public static string Of(Problem problem)
     {
+        if (problem.BeginsWithOwner)
+        {
+            return Owners.Before(Of(problem with { BeginsWithOwner = false }), problem.Framework);
+        }
+
         var name = problem.Framework;
         var tasks = problem.ListTasks(NamesMax);
         var found = Counts.Of((int)problem.Found, "task");
@@ -177,6 +182,12 @@ internal static class JudgementText
     /// <param name="time">Such as <c> after 5 s</c>; may be empty.</param>
     public static string Still(Problem problem, string time = "")
     {
+        if (problem.BeginsWithOwner)
+        {
+            var still = Still(problem with { BeginsWithOwner = false }, time);
+            return Owners.Before(still, problem.Framework);
+        }
+
         var name = problem.Framework;
         var tasks = problem.ListTasks(countMax: 3);
         var which = problem.Tasks is [] ? "" : $": {tasks}";

@@ -87,6 +87,8 @@ internal sealed record Timeline(
             lane.Kind == LaneKind.Stream && (!HasSeveralStreams || lane.Name == problem.Framework),
         { Kind: ProblemKind.CallFlood } =>
             lane is { Kind: LaneKind.Stream, Stretches: [.., { Phase: Phase.Changing }] },
+        _ when lane.Owner is not "" && lane.Owner != TimelineHistory.Clip(problem.Framework) =>
+            false,
         _ => problem.Tasks.Contains(lane.Name) || problem.Tasks.Contains(lane.Work)
             || problem.Labels.Any(task => task.IsCalled(lane.Work)),
     };
@@ -127,6 +129,13 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
 
     /// <inheritdoc cref="TaskLabel.HasTwin"/>
     public bool TaskHasTwin { get; init; }
+
+    /// <summary>The name of a task's framework, if a running cluster has several; else empty.
+    /// </summary>
+    public string Owner { get; init; } = "";
+
+    /// <summary>What the rows of a picture call the piece of work.</summary>
+    public string WorkTitle => Owner is "" ? Work : Owners.After(Work, Owner);
 
     public TaskLabel Label => new(Name, TaskName, TaskHasTwin);
 
