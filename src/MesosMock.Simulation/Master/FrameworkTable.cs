@@ -40,6 +40,10 @@ internal sealed class FrameworkTable(int completedMax)
 
     public long Seen { get; private set; }
 
+    /// <summary>The names of the known frameworks, without those of the background.</summary>
+    public IEnumerable<string> Names =>
+        Known.Where(known => !known.IsPhantom).Select(known => known.Info.Name);
+
     public bool TryFind(FrameworkId id, [NotNullWhen(true)] out Framework? framework) =>
         Known.TryGet(id, out framework);
 

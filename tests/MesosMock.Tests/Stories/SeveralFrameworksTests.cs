@@ -1,5 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
+using MesosMock.Simulation.Timelines;
 using MesosMock.Simulation.Waits;
 using MesosMock.Tests.Grading;
 using WireOffer = MesosMock.Protocol.V1.Offer;
@@ -151,6 +152,41 @@ public sealed class SeveralFrameworksTests
         Act(FailBlog, 60);
 
         Assert.Equal(expected, Story.Verdict);
+    }
+
+    [Theory]
+    [InlineData(false, "Pass")]
+    [InlineData(true, "Fail")]
+    public void A_failed_story_does_not_fail_the_next_beside_an_open_one(bool isLazy, string next)
+    {
+        _shop.IsLazy = true;
+        _blog.IsLazy = true;
+        Act(FailBlog, 30);
+        Act(FailShop, 20);
+        Assert.Equal([Verdict.Fail, Verdict.Open], Verdicts());
+        _blog.IsLazy = isLazy;
+
+        Act("tasks force task(web-1.1,framework=blog) FAILED", 60);
+
+        Assert.Equal(["Fail", "Fail", next], Verdicts().Select(one => $"{one}"));
+    }
+
+    [Fact]
+    public void The_title_the_verdict_and_the_timeline_name_the_owner_of_a_task()
+    {
+        _blog.IsLazy = true;
+        Act(FailShop, 20);
+        var passed = Story;
+
+        Act(FailBlog, 60);
+
+        Assert.Equal("recovered, 2 of 2 running in shop", passed.Summary);
+        Assert.Equal("fail task web-0.1 of blog", Story.Title);
+        Assert.Equal("blog: 1 task still missing: web-0", Story.Summary);
+        var timeline = _cluster.Simulator.Observers.Timeline!.Read(); // there is a journal
+        var rows = new PictureRows(timeline, new(0, timeline.Seconds)).Arrange(countMax: 10);
+        Assert.StartsWith("missing", rows.Single(row => row.Label == "web-0 of blog").Note);
+        Assert.StartsWith("back", rows.Single(row => row.Label == "web-0 of shop").Note);
     }
 
     [Fact]

@@ -134,7 +134,9 @@ internal sealed record TargetNames(string Long, string Short, int Count)
             return names with { IsPlural = names.IsPlural || selector.Fields is [] };
         }
 
-        return Of(kind, targets);
+        return targets is [ClusterTask task] && Owners.AreSeveral(simulator.FrameworkTable.Names)
+            ? OfOne(kind, Owners.After(NameOf(task), task.Framework.Info.Name))
+            : Of(kind, targets);
     }
 
     private static string NameOf(object target) => target switch

@@ -102,27 +102,10 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// the failure has hit to have recovered.</summary>
     public Decision Decide(RecoveryQuestion question)
     {
-        var own = Recovery.Decide(History, question);
-        if (!own.Judgement.HasRecovered)
-        {
-            return own;
-        }
-
-        if (judges.BystanderVerdict is { Verdict: Verdict.Fail, Problem: { } failure })
-        {
-            return Recovery.Failed(failure);
-        }
-
-        var others = AreStoriesOpen ? judges.OfHit.Where(IsOfOtherFramework) : [];
-        var ofOthers = others.Select(other => Recovery.Decide(other.History, question));
-        if (ofOthers.FirstOrDefault(other => other.SoFar is null) is { } unsteady)
-        {
-            return unsteady;
-        }
-
-        return own.Judgement.Verdict == Verdict.Pass && judges.BystanderVerdict is { } weak
-            ? own with { Judgement = Verdicts.Weaken(own.Judgement, weak.Weakness) }
-            : own;
+        var decision = DecideForAll(question);
+        return judges.AreSeveral
+            ? decision with { Judgement = ProblemOwners.Name(decision.Judgement) }
+            : decision;
     }
 
     /// <param name="isPolled">Whether the stories have just polled their judges.</param>
@@ -161,6 +144,31 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             _hasBaseline = true;
             _isDisturbed = false;
         }
+    }
+
+    private Decision DecideForAll(RecoveryQuestion question)
+    {
+        var own = Recovery.Decide(History, question);
+        if (!own.Judgement.HasRecovered)
+        {
+            return own;
+        }
+
+        if (judges.BystanderVerdict is { Verdict: Verdict.Fail, Problem: { } failure })
+        {
+            return Recovery.Failed(failure);
+        }
+
+        var others = AreStoriesOpen ? judges.OfHit.Where(IsOfOtherFramework) : [];
+        var ofOthers = others.Select(other => Recovery.Decide(other.History, question));
+        if (ofOthers.FirstOrDefault(other => other.SoFar is null) is { } unsteady)
+        {
+            return unsteady;
+        }
+
+        return own.Judgement.Verdict == Verdict.Pass && judges.BystanderVerdict is { } weak
+            ? own with { Judgement = Verdicts.Weaken(own.Judgement, weak.Weakness) }
+            : own;
     }
 
     private bool IsOfOtherFramework(Judge other) => other.Framework != Judge?.Framework;

@@ -68,7 +68,10 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
 
     /// <summary>A problem that has lasted unusually long while a ratio keeps failing tasks. One for
     /// which a framework is to blame comes first.</summary>
-    public OngoingFailures FindLastingProblem() => _lines.Select(line => line.Lasting)
+    /// <param name="isMeant">Chooses the frameworks by name.</param>
+    public OngoingFailures FindLastingProblem(Predicate<string> isMeant) => _lines
+        .Where(line => isMeant(line.Framework.Info.Name))
+        .Select(line => line.Lasting)
         .OfType<OngoingFailures>()
         .MinBy(lasting => lasting.Doubt is not null) ?? new(Problem: null, Doubt: null);
 

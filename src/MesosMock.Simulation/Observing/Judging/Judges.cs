@@ -63,6 +63,10 @@ internal sealed class Judges(Simulator simulator)
     /// <inheritdoc cref="WatchedFramework.IsAway"/>
     public bool IsTestedAway => _watched is [{ IsAway: true }];
 
+    /// <summary>Whether a sentence must say which framework it is about.</summary>
+    public bool AreSeveral => Owners.AreSeveral(
+        simulator.FrameworkTable.Names.Concat(All.Select(judge => judge.Framework.Info.Name)));
+
     /// <summary>The framework under test; null without one.</summary>
     public Framework? Tested => All.FirstOrDefault()?.Framework
         ?? simulator.FrameworkTable.Known.FirstOrDefault(known => known.HasSubscribed);
@@ -90,12 +94,7 @@ internal sealed class Judges(Simulator simulator)
         PlanNextPoll();
         Lines.OnStoriesOver();
         var takesCensus = IsSmallEnoughForCensus;
-        if (ServesWaits && _watched.FirstOrDefault() is { } tested
-            && (tested.HasFailed || tested.Judge.Doubt is { Kind: DoubtKind.TakenOver }))
-        {
-            Awaited.KeepBaselineOf(tested.Judge);
-        }
-
+        KeepFailedBaselineForWaits();
         var shared = ServesWaits ? FindSharedJudge(isBeforeAction: learnsWork) : null;
         _departed = _watched is [{ HasFailed: false } first, ..] ? first.Judge : _departed;
         _watched.RemoveAll(watched => !watched.Judge.Framework.CanAnswer);
@@ -107,38 +106,39 @@ internal sealed class Judges(Simulator simulator)
 
         foreach (var watched in _watched.Where(watched => watched.Judge != shared))
         {
-            var framework = watched.Judge.Framework;
-            var earlier = watched.Judge.Steady;
-            var expected = SettingsOf(framework);
-            var isKeptForWaits = watched.Judge == Awaited.Judge;
-            if (watched.HasFailed || isKeptForWaits || expected != watched.Judge.Expected)
-            {
-                watched.Judge = new Judge(framework, expected, simulator, new HealthHistory());
-            }
-
-            watched.HasFailed = false;
-            watched.IsSpared = false;
-            watched.Judge.AssumeBaseline(
-                learnsWork && takesCensus, watched.ReplicasAtFailure, earlier);
-            watched.RestartLimit();
+            Renew(watched, learnsWork && takesCensus);
         }
 
         AddNewFrameworks(learnsWork && takesCensus);
     }
 
-    /// <summary>A failure is about to hit frameworks that the open stories have spared. What those
-    /// have done meanwhile was their own business, so they get new baselines.</summary>
+    /// <summary>Notes the frameworks whose stories have all ended since the last poll.</summary>
+    public void Spare(Predicate<Judge> isOver) =>
+        _watched.ForEach(watched => watched.IsSpared |= isOver(watched.Judge));
+
+    /// <summary>A failure is about to hit frameworks that no open story is about. What those have
+    /// done meanwhile was their own business, so they get new baselines.</summary>
     public void RenewSpared(Predicate<Judge> isHit)
     {
         foreach (var watched in _watched.FindAll(one => one.IsSpared && isHit(one.Judge)))
         {
-            var judge = watched.Judge;
+            var isTested = watched == _watched[0];
+            var isPresent = watched.Judge.Framework.CanAnswer;
             watched.IsSpared = false;
-            if (judge.Framework.CanAnswer && judge != Awaited.Judge)
+            if (isTested)
             {
-                judge.AssumeBaseline(IsSmallEnoughForCensus, earlierReplicas: 0, judge.Steady);
+                KeepFailedBaselineForWaits();
             }
-            else if (!judge.Framework.CanAnswer && watched != _watched[0])
+
+            if (isPresent && watched.Judge != Awaited.HealthyJudge)
+            {
+                Renew(watched, IsSmallEnoughForCensus);
+            }
+            else if (!isPresent && isTested)
+            {
+                watched.IsAway = true;
+            }
+            else if (!isPresent)
             {
                 _watched.Remove(watched);
             }
@@ -205,13 +205,17 @@ internal sealed class Judges(Simulator simulator)
     }
 
     /// <summary>An action has run, so the time limits for recovery begin anew.</summary>
-    public void OnAction()
+    /// <param name="isHit">Chooses the frameworks whose limits do so; null for all.</param>
+    public void OnAction(Predicate<Judge>? isHit = null)
     {
         BystanderVerdict = null;
         foreach (var watched in _watched)
         {
             watched.Judge.OnAction();
-            watched.RestartLimit();
+            if (isHit?.Invoke(watched.Judge) ?? true)
+            {
+                watched.RestartLimit();
+            }
         }
     }
 
@@ -303,6 +307,33 @@ internal sealed class Judges(Simulator simulator)
             && first.Judge == Awaited.Judge;
         var judge = staysShared ? Awaited.Judge : Awaited.HealthyJudge;
         return judge is { Framework.CanAnswer: true } ? judge : null;
+    }
+
+    private void Renew(WatchedFramework watched, bool learnsWork)
+    {
+        var framework = watched.Judge.Framework;
+        var earlier = watched.Judge.Steady;
+        var expected = SettingsOf(framework);
+        var isKeptForWaits = watched.Judge == Awaited.Judge;
+        if (watched.HasFailed || isKeptForWaits || expected != watched.Judge.Expected)
+        {
+            watched.Judge = new Judge(framework, expected, simulator, new HealthHistory());
+        }
+
+        watched.HasFailed = false;
+        watched.IsSpared = false;
+        watched.Judge.AssumeBaseline(learnsWork, watched.ReplicasAtFailure, earlier);
+        watched.RestartLimit();
+    }
+
+    /// <summary>A wait still expects what the tested framework had before it failed.</summary>
+    private void KeepFailedBaselineForWaits()
+    {
+        if (ServesWaits && _watched.FirstOrDefault() is { } tested
+            && (tested.HasFailed || tested.Judge.Doubt is { Kind: DoubtKind.TakenOver }))
+        {
+            Awaited.KeepBaselineOf(tested.Judge);
+        }
     }
 
     private JudgeSettings SettingsOf(Framework framework) =>

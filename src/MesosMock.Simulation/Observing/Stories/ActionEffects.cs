@@ -77,6 +77,6 @@ internal sealed class ActionEffects(KeptStories stories, Judges judges, Simulato
     {
         stories.FindEarlier(own).ForEach(story => story.End.OnEffectOfNextAction());
         simulator.Observers.RestartWaits();
-        judges.OnAction();
+        judges.OnAction(own is { Frameworks.IsEmpty: false } ? own.Frameworks.Includes : null);
     }
 }

@@ -34,6 +34,8 @@ internal sealed class HitFrameworks(Simulator simulator)
     // Whether the failure is one of the whole cluster, such as a master's.
     private bool _isOfCluster;
 
+    public bool IsEmpty => _hit.Count == 0;
+
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
     /// <summary>Whether the story is about a framework. Until the failure has hit one, it is about
@@ -48,7 +50,7 @@ internal sealed class HitFrameworks(Simulator simulator)
     public bool Includes(Judge judge) => Includes(judge.Framework.Info.Name);
 
     public bool Overlaps(HitFrameworks others) =>
-        _hit.Count == 0 || others._hit.Count == 0 || _hit.Keys.Any(others.Includes);
+        IsEmpty || others.IsEmpty || _hit.Keys.Any(others.Includes);
 
     /// <summary>Whether what a framework does now cannot be an answer to the failure.</summary>
     public bool Spares(string? name) => name is not null && !Includes(name) && !MayReact(name);

@@ -53,11 +53,14 @@ internal sealed class KeptStories
     }
 
     /// <summary>The stories into which an action comes. Those of the configuration are left out,
-    /// since that keeps injecting failures whatever the user does.</summary>
+    /// since that keeps injecting failures whatever the user does, and so are those of other
+    /// frameworks.</summary>
     /// <param name="own">The action's story; null for none.</param>
     public List<StoryDraft> FindEarlier(StoryDraft? own)
     {
-        var before = All.TakeWhile(story => story != own).ToList();
+        var before = All.TakeWhile(story => story != own)
+            .Where(story => own?.Frameworks.Overlaps(story.Frameworks) ?? true)
+            .ToList();
         var recent = Followed.Intersect(before).Union(before.TakeLast(1));
         return [.. recent.Where(story => story.Head.Source != StorySource.Configuration)];
     }

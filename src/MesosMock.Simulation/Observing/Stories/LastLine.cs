@@ -14,7 +14,7 @@ internal sealed record LastLine(string Text)
 
     /// <summary>The end of a line that counts the tasks.</summary>
     /// <returns>Null without a framework.</returns>
-    public static string? DescribeRunning(List<Judge> all)
+    public static string? DescribeRunning(List<Judge> all, bool namesOwners)
     {
         if (all.Count == 0)
         {
@@ -34,7 +34,9 @@ internal sealed record LastLine(string Text)
 
         var replicas = all.Sum(judge => judge.Steady?.Replicas ?? 0);
         var kind = all.Exists(judge => judge.HasJobs) ? " services" : "";
-        return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running";
+        var names = all.Select(judge => judge.Framework.Info.Name).Distinct();
+        var owners = namesOwners ? $" in {JudgementText.List([.. names])}" : "";
+        return replicas == 0 ? "" : $", {replicas:N0} of {replicas:N0}{kind} running{owners}";
     }
 
     /// <summary>Only the summary counts down, since reports and exports keep the text.</summary>

@@ -21,8 +21,16 @@ internal sealed class LateRetries
     }
 
     /// <returns>The same weakness if it is not about a lost job.</returns>
-    public Problem? Revise(Problem? weakness) =>
-        Knows(weakness) ? Worst.Launch?.Wait?.Replace(Worst.Weakness) ?? Worst.Weakness : weakness;
+    public Problem? Revise(Problem? weakness)
+    {
+        if (weakness is null || !Knows(weakness))
+        {
+            return weakness;
+        }
+
+        var revised = Worst.Launch?.Wait?.Replace(Worst.Weakness) ?? Worst.Weakness;
+        return weakness.BeginsWithOwner ? ProblemOwners.Name(revised) : revised;
+    }
 
     public Judgement Revise(Judgement judgement) =>
         judgement with { Weakness = Revise(judgement.Weakness) };

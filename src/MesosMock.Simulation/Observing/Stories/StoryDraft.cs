@@ -183,7 +183,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         Frameworks.Add(finding);
-        Add(now, StepOf(finding), isCaused: false);
+        Add(now, MistakeText.StepOf(finding), isCaused: false);
         _findings.Add((finding, now));
         OfRepair?.Add(finding, now, cited);
         RelatedActions.RelateCited(this, finding, cited);
@@ -199,7 +199,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         _findings.RemoveAll(withdrawn.Contains);
-        withdrawn.ForEach(kept => Steps.Remove(StepOf(kept.Finding)));
+        withdrawn.ForEach(kept => Steps.Remove(MistakeText.StepOf(kept.Finding)));
         var text = $"lint {finding.Rule} is withdrawn: the time limits are off";
         Add(simulator.Now, new(StoryStepKind.Cluster, text), isCaused: false);
     }
@@ -415,7 +415,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         var ofRecovery =
             Stops.Cause is { } kept ? new(kept) : text.Describe(decision.Recovery, facts);
-        var line = AddMistake(ofRecovery, decision.Recovery)
+        var line = new MistakeText(Worst, _lapse, head.Time, End.NamesOwner)
+            .AddTo(ofRecovery, decision.Recovery, End.HasCountedFailures)
             ?? StoryEndText.AddOwed(ofRecovery, decision, owed);
         var soFar = SoFarLine.Find(decision, facts, End, text.DescribeWeakness(), ongoing);
         line = text.Show(line, Stops.Cause is null ? soFar : null, facts);
@@ -557,46 +558,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
     }
 
-    private static StepText StepOf(Finding finding) =>
-        StepText.OfFinding(TitleOf(finding), finding.Message);
-
-    private static string TitleOf(Finding finding) =>
-        $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}";
-
     private static Judgement Shorten(Judgement judgement) => judgement.Problem is { } problem
         ? judgement with { Problem = problem.WithFirstTasks(NamesMax) }
         : judgement;
-
-    /// <summary>Puts a lint finding or another mistake of the framework into the story's last line,
-    /// even after a recovery or with an uncertain verdict.</summary>
-    /// <returns>Null if there is neither a finding nor a lapse.</returns>
-    private LastLine? AddMistake(LastLine line, StoryRecovery recovery)
-    {
-        if (DescribeMistake() is not { } mistake)
-        {
-            return null;
-        }
-
-        var addsNothing = recovery.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
-            && !End.HasCountedFailures;
-        var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
-        return new(text)
-        {
-            Summary = recovery.Outcome == StoryOutcome.Failed
-                ? line.Summary
-                : _lapse?.Text ?? Worst?.Message ?? text,
-        };
-    }
-
-    private string? DescribeMistake()
-    {
-        if (Worst is { } worst)
-        {
-            return $"{TitleOf(worst)} after {SpanText.Rough(worst.Last - head.Time)}";
-        }
-
-        return _lapse is null ? null : $"{_lapse.Text} after {SpanText.Rough(_lapse.After)}";
-    }
 
     /// <summary>What changes the snapshot of a story that is no longer recorded.</summary>
     private sealed record Pending(

@@ -115,6 +115,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// times of recovery then belong to no single failure.</summary>
     public bool WasAmidFailures { get; set; }
 
+    /// <summary>Whether the cluster has had several frameworks during the story.</summary>
+    public bool NamesOwner { get; set; }
+
     /// <summary>Whether a cause that can hit again has done so once.</summary>
     public bool HasCountedFailures => Failures.Count > 0 && cause.MayRepeat;
 

@@ -37,6 +37,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public IReadOnlyList<StoryDraft> Drafts => _stories.All;
 
+    /// <inheritdoc cref="KeptStories.Followed"/>
+    public IReadOnlyList<StoryDraft> Followed => _stories.Followed;
+
     public ToldFailures Told { get; } = new(simulator);
 
     public FailureReach Reach => field ??= new(Causes, judges, simulator);
@@ -81,9 +84,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             var owedByStory = allOwed.ToLookup(
                 one => Causes.FindByEntry(one.Owed.Entry, hit => hit.Includes(one.Framework)),
                 one => one.Owed.Text);
-            var ongoing = KeepsFailing ? judges.Lines.FindLastingProblem() : null;
-            return _stories.All
-                .ConvertAll(story => story.View(owedByStory[story].FirstOrDefault(), ongoing));
+            return _stories.All.ConvertAll(
+                story => story.View(owedByStory[story].FirstOrDefault(), Polls.FindOngoing(story)));
         }
     }
 
@@ -233,8 +235,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             return;
         }
 
-        var storyWithProblem = _stories.Followed.Find(followed => followed.End.Problem is not null);
-        var earlierJudgement = storyWithProblem?.End.Judgement;
+        var problems = Polls.FindProblems();
         var start = new StoryStart(action, result, simulator) { IsStep = repaired is not [] };
         var own = start.NeedsOwnStory(entries) ? Begin(start) : null;
         Reach.AfterAction(action.Action.Info, own, repaired);
@@ -246,17 +247,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             _stories.AddRepair(repaired, result.Sequence, title, own).ForEach(Follow);
         }
 
-        if (earlierJudgement is not null)
-        {
-            // Give the stories the judgement from before this action, so that they show a recovery
-            // if the action ends an earlier problem at once.
-            foreach (var followed in _stories.Followed)
-            {
-                followed.OnJudgement(
-                    earlierJudgement, simulator.Now, running: null, _stories.Followed);
-            }
-        }
-
+        Polls.Repeat(problems);
         Progress.OnAction();
         CatchUp(entries);
         PollJudges();
@@ -430,7 +421,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         _stories.Undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
-        judges.RenewSpared(_ => true);
+        Polls.RenewSpared();
         new StoryBaselines(_stories, judges, simulator).Take(action);
     }
 

@@ -20,7 +20,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
             .ToLookup(lane => lane.Kind);
         var streams = Sort(lanes[LaneKind.Stream].Select(lane => new[] { lane }));
         var agents = Sort(lanes[LaneKind.Agent].Select(lane => new[] { lane }).Where(IsTroubled));
-        var works = lanes[LaneKind.Task].GroupBy(lane => lane.Work)
+        var works = lanes[LaneKind.Task].GroupBy(lane => lane.WorkTitle)
             .Select(work => work.OrderBy(lane => lane.LaunchedAt).ToArray())
             .ToLookup(IsTroubled);
         var troubled = Sort(works[true]);
@@ -40,7 +40,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
             .. streams.Take(streamRows)
                 .Select(one => Draw(streams.Count == 1 ? "stream" : one[0].Name, one)),
             .. agents.Take(agentRows).Select(one => Draw($"agent {one[0].Name}", one)),
-            .. troubled.Take(workRows).Select(work => Draw(work[0].Work, work)),
+            .. troubled.Take(workRows).Select(work => Draw(work[0].WorkTitle, work)),
         ];
         Lane[][] hidden =
         [

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Timelines;
@@ -26,8 +27,10 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     private readonly Queue<Moment> _hits = new();
     private readonly WorkLanes _work = new(simulator);
     private readonly Dictionary<string, double> _lastHitsBySource = [];
-    private StoryDraft? _openStory;
-    private Problem? _lastProblem;
+    private readonly List<StoryDraft> _openStories = [];
+
+    // The problems of polls that have been shown, by reference.
+    private readonly ConditionalWeakTable<Problem, Problem> _shown = [];
     private double? _laneDroppedAt;
 
     private double Now => SecondsOf(simulator.Now);
@@ -172,9 +175,11 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     /// the judge has found copies or a hot loop.</summary>
     public void EndTurn()
     {
-        // The story may have got its verdict in this turn, so it is replaced only afterwards.
-        ShowProblem(_openStory?.End.Problem);
-        _openStory = stories.NeedsTurns ? FindOpenStory() : null;
+        if (stories.NeedsTurns || _openStories is not [])
+        {
+            ShowProblems();
+        }
+
         foreach (var stream in _streams)
         {
             var outage = FindOutage(stream);
@@ -188,19 +193,28 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
 
     private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
 
-    /// <summary>The newest story that goes on; all such stories have the same judgement.</summary>
-    private StoryDraft FindOpenStory() =>
-        stories.Drafts.LastOrDefault(static draft => draft.IsFollowed, stories.Drafts[0]);
-
-    private void ShowProblem(Problem? problem)
+    private void ShowProblems()
     {
-        var isNew = !ReferenceEquals(problem, _lastProblem);
-        _lastProblem = problem;
-        if (isNew && problem is { Damage: Damage.Twice })
+        // A story may have got its verdict in this turn, so the list is replaced only afterwards.
+        foreach (var story in _openStories)
+        {
+            if (story.End.Problem is { } problem && _shown.TryAdd(problem, problem))
+            {
+                ShowProblem(problem);
+            }
+        }
+
+        _openStories.Clear();
+        _openStories.AddRange(stories.Followed);
+    }
+
+    private void ShowProblem(Problem problem)
+    {
+        if (problem is { Damage: Damage.Twice })
         {
             _work.Join(FindTasks(problem));
         }
-        else if (isNew && problem is { Kind: ProblemKind.CallFlood })
+        else if (problem is { Kind: ProblemKind.CallFlood })
         {
             _streams.Find(stream => stream.Framework.Info.Name == problem.Framework)
                 ?.BeginLoop(Now, RealNow, problem.Found);

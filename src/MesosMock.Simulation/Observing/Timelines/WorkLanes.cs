@@ -25,7 +25,7 @@ internal sealed class WorkLanes(Simulator simulator)
     private const int NamesakesMax = 200;
 
     private readonly Dictionary<(FrameworkId Framework, int Replica), Work> _byReplica = [];
-    private readonly HashSet<string> _names = [];
+    private readonly HashSet<(string Owner, string Name)> _names = [];
     private readonly Pool _services = new();
     private readonly Pool _jobs = new();
     private long _second;
@@ -43,10 +43,14 @@ internal sealed class WorkLanes(Simulator simulator)
             var doubted = open.Where(task => task.IsReplaced).Select(FindWork).OfType<Work>()
                 .Where(work => !work.IsOpen)
                 .ToLookup(work => work.Framework, work => $" or {work.Name}");
-            var works = _services.Works.Concat(_jobs.Works);
-            return works.SelectMany(work => doubted.Contains(work.Framework) && work.IsOpen
-                ? work.LanesNamed(work.Name + string.Concat(doubted[work.Framework]))
-                : work.Lanes);
+            var works = _services.Works.Concat(_jobs.Works).ToList();
+            var namesOwners = Owners.AreSeveral(simulator.FrameworkTable.Names)
+                || Owners.AreSeveral(works.Select(work => work.Owner));
+            return works.SelectMany(
+                work => doubted.Contains(work.Framework) && work.IsOpen
+                    ? work.LanesNamed(work.Name + string.Concat(doubted[work.Framework]))
+                    : work.Lanes,
+                (work, lane) => namesOwners ? lane with { Owner = work.Owner } : lane);
         }
     }
 
@@ -149,25 +153,27 @@ internal sealed class WorkLanes(Simulator simulator)
         }
 
         var isService = simulator.Observers.IsService(task);
-        var work = new Work(ChooseName(task), task.Framework.Id, isService);
+        var owner = TimelineHistory.Clip(task.Framework.Info.Name);
+        var work = new Work(ChooseName(task, owner), task.Framework.Id, owner, isService);
         PoolOf(work).Works.Add(work, work);
         Index(task, work);
         return work;
     }
 
-    /// <summary>The task's name. If other work has it, the task's label, which the stories use too.
-    /// </summary>
-    private string ChooseName(ClusterTask task)
+    /// <summary>The task's name. If other work of its framework has it, the task's label, which
+    /// the stories use too.</summary>
+    private string ChooseName(ClusterTask task, string owner)
     {
         var label = task.Label;
         var id = TimelineHistory.Clip(label.IsNameInId ? label.Id : label.Text);
         var name = TimelineHistory.Clip(task.Info.Name);
-        if (name is "" || _names.Contains(name) || (!label.IsNameInId && HasNamesake(task)))
+        var isTaken = _names.Contains((owner, name));
+        if (name is "" || isTaken || (!label.IsNameInId && HasNamesake(task)))
         {
             name = id;
         }
 
-        for (var number = 2; !_names.Add(name); number++)
+        for (var number = 2; !_names.Add((owner, name)); number++)
         {
             name = $"{id} ({number})";
         }
@@ -269,7 +275,7 @@ internal sealed class WorkLanes(Simulator simulator)
         var pool = PoolOf(work);
         pool.Works.Remove(work);
         pool.Tasks -= work.Lanes.Count;
-        _names.Remove(work.Name);
+        _names.Remove((work.Owner, work.Name));
         foreach (var key in work.Keys.Where(key => _byReplica.GetValueOrDefault(key) == work))
         {
             _byReplica.Remove(key);
@@ -277,11 +283,14 @@ internal sealed class WorkLanes(Simulator simulator)
     }
 
     /// <summary>A task and its replacements.</summary>
-    private sealed class Work(string name, FrameworkId framework, bool isService)
+    private sealed class Work(string name, FrameworkId framework, string owner, bool isService)
     {
         public string Name => name;
 
         public FrameworkId Framework => framework;
+
+        /// <summary>The framework's name.</summary>
+        public string Owner => owner;
 
         public bool IsService => isService;
 

@@ -1,0 +1,50 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>Puts the lint findings and the lapse of a story into words.</summary>
+/// <param name="Finding">The worst finding; null for none.</param>
+/// <param name="Lapse">Null for none.</param>
+/// <param name="Start">When the story's action ran.</param>
+/// <param name="NamesOwner">Whether there are several frameworks.</param>
+internal sealed record MistakeText(Finding? Finding, Lapse? Lapse, Instant Start, bool NamesOwner)
+{
+    public static StepText StepOf(Finding finding) =>
+        StepText.OfFinding(TitleOf(finding), finding.Message);
+
+    /// <summary>Puts the mistake into the story's last line, even after a recovery or with an
+    /// uncertain verdict.</summary>
+    /// <returns>Null if there is neither a finding nor a lapse.</returns>
+    public LastLine? AddTo(LastLine line, StoryRecovery recovery, bool hasCountedFailures)
+    {
+        if (Describe() is not { } mistake)
+        {
+            return null;
+        }
+
+        var addsNothing = recovery.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
+            && !hasCountedFailures;
+        var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
+        var message = Finding is null ? text : WithOwner(Finding.Message, Finding);
+        return new(text)
+        {
+            Summary = recovery.Outcome == StoryOutcome.Failed
+                ? line.Summary
+                : Lapse?.Text ?? message,
+        };
+    }
+
+    private static string TitleOf(Finding finding) =>
+        $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}";
+
+    private string? Describe()
+    {
+        if (Finding is { } worst)
+        {
+            return WithOwner($"{TitleOf(worst)} after {SpanText.Rough(worst.Last - Start)}", worst);
+        }
+
+        return Lapse is null ? null : $"{Lapse.Text} after {SpanText.Rough(Lapse.After)}";
+    }
+
+    private string WithOwner(string text, Finding finding) =>
+        NamesOwner ? Owners.Before(text, finding.Framework) : text;
+}
