@@ -160,6 +160,14 @@ internal sealed class ConsoleContext(TimeProvider time)
     public TaskLabel[] LabelsOf(IReadOnlyList<string> tasks) =>
         FindLabels()?.Of(tasks) ?? [.. tasks.Select(id => new TaskLabel(id))];
 
+    /// <summary>A task's label, and its framework if the cluster has several.</summary>
+    public string NameOfTask(TargetKey task)
+    {
+        var label = LabelsOf([task.Id])[0].Text;
+        var owner = FindLabels()?.FindOwner(task.Id, task.Framework);
+        return owner is null ? label : Owners.After(label, ShortNames.Of(owner));
+    }
+
     /// <summary>Ends what was only about the key before.</summary>
     public void OnKey()
     {

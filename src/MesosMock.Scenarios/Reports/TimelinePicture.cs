@@ -144,7 +144,9 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
     private (List<Row> Rows, int Calm, int LeftOut) Arrange()
     {
         var lanes = timeline.Lanes.ToLookup(lane => lane.Kind);
-        var tasks = lanes[LaneKind.Task].GroupBy(lane => lane.Work).SelectMany(ShownOf).ToArray();
+        var tasks = lanes[LaneKind.Task].GroupBy(lane => lane.WorkTitle)
+            .SelectMany(ShownOf)
+            .ToArray();
         List<Row> rows =
         [
             .. lanes[LaneKind.Stream].Select(lane =>
@@ -158,7 +160,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
             var free = rows.Find(row => CanAppend(row, lane));
             if (free is null)
             {
-                rows.Add(new Row(lane.Work, [lane]));
+                rows.Add(new Row(lane.WorkTitle, [lane]));
             }
             else
             {
@@ -296,7 +298,7 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
     private List<TimeWindow> OverlapsOf(Lane lane) =>
     [
         .. from other in timeline.Lanes
-           where other.Kind == LaneKind.Task && other.Work == lane.Work && other != lane
+           where other.Kind == LaneKind.Task && other.WorkTitle == lane.WorkTitle && other != lane
            from theirs in StretchesOf(other).Where(part => part.Stretch.Phase == Phase.Well)
            from own in StretchesOf(lane).Where(part => part.Stretch.Phase == Phase.Well)
            let start = Math.Max(own.Stretch.From, theirs.Stretch.From)

@@ -5,8 +5,34 @@ internal sealed class ViewLabels(ClusterView view)
 {
     // A menu asks for the same task once for each entry, and a search reads all tasks.
     private readonly Dictionary<string, TaskLabel> _found = [];
+    private readonly Dictionary<string, string?> _owners = [];
 
     public ClusterView View => view;
+
+    /// <summary>The name of a task's framework, if the cluster has several; else null.</summary>
+    /// <param name="task">The task's id.</param>
+    /// <param name="framework">The framework's id; empty if the task's id is unique.</param>
+    public string? FindOwner(string task, string framework)
+    {
+        var present = view.Frameworks.Where(one => !one.IsPhantom);
+        if (!Owners.AreSeveral(present.Select(one => one.Info.Name)))
+        {
+            return null;
+        }
+
+        if (framework is not "")
+        {
+            return view.Frameworks.FirstOrDefault(one => one.Id.Value == framework)?.Info.Name;
+        }
+
+        if (!_owners.TryGetValue(task, out var owner))
+        {
+            owner = FindAll(new HashSet<string> { task })[task].FirstOrDefault().Framework;
+            _owners[task] = owner;
+        }
+
+        return owner;
+    }
 
     /// <summary>The listed tasks with these ids, each with the name of its framework. Those that
     /// have not ended come first.</summary>

@@ -58,7 +58,7 @@ internal static class ChaosMenus
     public static string NameOf(TargetKind kind, TargetKey key, ConsoleContext context) =>
         kind switch
         {
-            TargetKind.Task => context.LabelsOf([key.Id])[0].Text,
+            TargetKind.Task => context.NameOfTask(key),
             TargetKind.Framework when FindFramework(key.Id, context.View) is { } framework =>
                 ShortNames.Of(framework.Info.Name),
             TargetKind.Offer => ShortNames.Of($"{ShortId.Of(key.Id)}"),
