@@ -113,6 +113,20 @@ public sealed class SeveralFrameworksTests
     }
 
     [Fact]
+    public void A_newcomer_that_hears_of_the_lost_agent_does_not_fail_its_story()
+    {
+        Act("agents partition agent:S0 --detect 5s --return-after 30s", 4.75);
+
+        var newcomer = Start("newcomer");
+        Wait(0.5);
+        newcomer.LaunchesWithoutCommand = true;
+        Wait(60);
+
+        Assert.Contains(_cluster.Cluster.View.Lint.Findings, one => one.Framework == "newcomer");
+        Assert.Equal(Verdict.Pass, Story.Verdict);
+    }
+
+    [Fact]
     public void A_lint_error_finds_its_story_behind_a_newer_one_of_another_framework()
     {
         Act(FailShop, 0.5);

@@ -23,6 +23,7 @@ internal sealed class HitFrameworks(Simulator simulator)
     // Every framework hears of a lost agent. Trouble that begins so soon afterwards is a reaction.
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(2);
 
+    private readonly Instant _start = simulator.Now;
     private readonly OrderedDictionary<string, Member> _hit = [];
 
     // When the other frameworks have last heard of the failure, if that was lately.
@@ -126,7 +127,8 @@ internal sealed class HitFrameworks(Simulator simulator)
     }
 
     /// <param name="entry">A journal entry that the story's failure has caused.</param>
-    public void OnEffect(in JournalEntry entry)
+    /// <param name="cause">The failure.</param>
+    public void OnEffect(in JournalEntry entry, StoryCause cause)
     {
         var isMessage = entry.Kind is JournalKind.Event or JournalKind.End or JournalKind.Refusal;
         if (!isMessage || entry.Framework is not { } name || _hit.ContainsKey(KeyOf(name)))
@@ -134,7 +136,15 @@ internal sealed class HitFrameworks(Simulator simulator)
             return;
         }
 
-        if (IsNewsForAll(entry))
+        // A newcomer finds the cluster as it is, and only its tasks or its stream can still be hit.
+        var isNews = IsNewsForAll(entry);
+        var isOfAgent = isNews || entry.EventType == EventType.Rescind;
+        if (isOfAgent && !cause.MayRepeat && Find(name)?.RegisteredAt > _start)
+        {
+            return;
+        }
+
+        if (isNews)
         {
             _told[KeyOf(name)] = Now;
         }
@@ -232,11 +242,14 @@ internal sealed class HitFrameworks(Simulator simulator)
 
     private void AddByName(string name)
     {
-        if (simulator.FrameworkTable.Known.LastOrDefault(one => one.Info.Name == name) is { } hit)
+        if (Find(name) is { } hit)
         {
             Add(hit);
         }
     }
+
+    private Framework? Find(string name) =>
+        simulator.FrameworkTable.Known.LastOrDefault(known => known.Info.Name == name);
 
     /// <summary>The steadiness of other frameworks is no pass for one that nobody judges.</summary>
     /// <returns>One of those that were all away at the failure, or one that has gone before the

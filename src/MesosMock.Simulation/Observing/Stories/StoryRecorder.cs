@@ -272,7 +272,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         Lapses.Watch(entry, Causes, simulator);
         var cause = Causes.Trace(entry);
-        cause?.Frameworks.OnEffect(entry);
+        cause?.Frameworks.OnEffect(entry, cause.Cause);
         Progress.Observe(entry, cause);
         Told.Observe(entry, cause);
         var isRelevant = cause is not null || Uncaused.MayBeRelevant(entry);
