@@ -82,6 +82,24 @@ public sealed class StoryTests
             run.Stories.Select(story => story.Line));
     }
 
+    [Theory]
+    [InlineData(Bug.None, "Pass")]
+    [InlineData(Bug.IgnoresFailed, "Fail")]
+    public void A_ratio_that_is_stepped_down_to_0_ends_the_story_that_it_has_hit(
+        Bug bug, string verdict)
+    {
+        var run = new HandRun(bug);
+        run.Act("ratio set task_failed=0.9 --every 10s", 11);
+
+        run.Act("ratio set task_failed=0.02 --every 10s", 0.5);
+        run.Act("ratio set task_failed=0.01 --every 10s", 0.5);
+        run.Act("ratio set task_failed=0", 200);
+
+        var story = Assert.Single(run.Cluster.View.StoriesByLastAction);
+        Assert.Equal(verdict, $"{story.Verdict}");
+        Assert.Equal("stop failing tasks", story.Repair?.Title);
+    }
+
     [Fact]
     public void An_action_suggested_for_an_agent_with_tasks_keeps_the_original_options()
     {

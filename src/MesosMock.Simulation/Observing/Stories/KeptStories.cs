@@ -69,10 +69,15 @@ internal sealed class KeptStories
     public void Add(StoryDraft story)
     {
         // Each move of a slider in the console is an action, and only the last one matters.
-        if (All is [.., { IsOfAction: true, Steps.Count: 0 } last]
-            && story.Cause.OverwritesRatiosOf(last.Cause))
+        if (All is [.., { IsOfAction: true } last] && story.Cause.OverwritesRatiosOf(last.Cause))
         {
-            Drop(last);
+            var isIdle = last.Steps.Count == 0;
+            story.Overwritten = isIdle ? last.Overwritten : last;
+            last.Overwritten = null;
+            if (isIdle)
+            {
+                Drop(last);
+            }
         }
 
         Keep(story);
@@ -88,6 +93,11 @@ internal sealed class KeptStories
         List<StoryDraft> repaired, long action, string title, StoryDraft? own)
     {
         var kept = repaired.FindAll(All.Contains);
+        if (own is not null)
+        {
+            kept = [.. kept.Select(SkipIdleRatio).Distinct()];
+        }
+
         foreach (var story in kept)
         {
             story.OnRepair(action, title);
@@ -147,6 +157,20 @@ internal sealed class KeptStories
         story.StopFollowing();
         Followed.Remove(story);
         Undecided.Remove(story);
+    }
+
+    /// <summary>On its way to 0, a slider passes values that hit nothing. Its end then belongs to
+    /// the story of the last value that did.</summary>
+    private StoryDraft SkipIdleRatio(StoryDraft story)
+    {
+        if (story is not { Steps.Count: 0, Overwritten: { HasFailed: false } earlier }
+            || earlier.End.Repair is not null || !All.Contains(earlier))
+        {
+            return story;
+        }
+
+        Drop(story);
+        return earlier;
     }
 
     private void Drop(StoryDraft story)

@@ -73,6 +73,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// same effects and findings.</summary>
     public StoryDraft? OfRepair { get; set; }
 
+    /// <summary>The story whose ratios this one has set anew after they had hit; null for none.
+    /// </summary>
+    public StoryDraft? Overwritten { get; set; }
+
     /// <summary>Whether the action came amid a recovery, and has had no effect yet.</summary>
     public bool AwaitsEffect { get; set; }
 
