@@ -1,8 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Timelines;
 using MesosMock.Simulation.Waits;
-using MesosMock.Tests.Grading;
 using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Stories;
@@ -42,6 +40,7 @@ public sealed class SeveralFrameworksTests
     [InlineData("agents partition agent:S2 --return-after 2m", "blog")]
     [InlineData("frameworks disconnect framework:blog", "blog")]
     [InlineData("fault add conn.reset --target framework:blog", "blog")]
+    [InlineData("fault add framework.duel --target framework:blog", "blog")]
     [InlineData("fault add master.failover", "blog shop")]
     public void A_story_lists_the_frameworks_that_its_failure_has_hit(string line, string names)
     {
@@ -136,6 +135,7 @@ public sealed class SeveralFrameworksTests
         Wait(15);
 
         Assert.Equal([Verdict.Fail, Verdict.Pass], Verdicts());
+        Assert.StartsWith("LAUNCH-INVALID of shop: ", _cluster.Cluster.View.Stories[0].Summary);
     }
 
     [Fact]

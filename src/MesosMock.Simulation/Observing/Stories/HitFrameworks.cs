@@ -102,9 +102,11 @@ internal sealed class HitFrameworks(Simulator simulator)
     public void Add(HitFrameworks others)
     {
         _isOfCluster |= others._isOfCluster;
-        foreach (var member in others._hit.Values)
+
+        // By now a scheduler inside the mock may have taken a framework's id.
+        foreach (var (key, member) in others._hit.Take(CountMax - _hit.Count))
         {
-            Add(member.Framework);
+            _hit.TryAdd(key, new(member.Framework));
         }
     }
 

@@ -23,7 +23,9 @@ internal sealed record MistakeText(Finding? Finding, Lapse? Lapse, Instant Start
         var addsNothing = recovery.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
             && !hasCountedFailures;
         var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
-        var message = Finding is null ? text : WithOwner(Finding.Message, Finding);
+        var message = NamesOwner && Finding is { } worst
+            ? $"{Owners.After(worst.Rule, worst.Framework)}: {worst.Message}"
+            : Finding?.Message ?? text;
         return new(text)
         {
             Summary = recovery.Outcome == StoryOutcome.Failed
@@ -39,12 +41,10 @@ internal sealed record MistakeText(Finding? Finding, Lapse? Lapse, Instant Start
     {
         if (Finding is { } worst)
         {
-            return WithOwner($"{TitleOf(worst)} after {SpanText.Rough(worst.Last - Start)}", worst);
+            var title = NamesOwner ? Owners.After(TitleOf(worst), worst.Framework) : TitleOf(worst);
+            return $"{title} after {SpanText.Rough(worst.Last - Start)}";
         }
 
         return Lapse is null ? null : $"{Lapse.Text} after {SpanText.Rough(Lapse.After)}";
     }
-
-    private string WithOwner(string text, Finding finding) =>
-        NamesOwner ? Owners.Before(text, finding.Framework) : text;
 }
