@@ -26,4 +26,7 @@ internal sealed class ConsoleSources
     public IClusterTraffic? Traffic { get; set; }
 
     public IClusterJournal? Journal { get; set; }
+
+    /// <summary>Writes the scenario that a replay would play; null for none.</summary>
+    public Func<ScenarioSource, ScenarioText?> PreviewReplay { get; set; } = _ => null;
 }

@@ -90,6 +90,7 @@ internal sealed class ConsoleHost : IDisposable
         traffic.Watch();
         _app.Context.Sources.Traffic = traffic;
         _app.Context.Sources.Journal = journal;
+        _app.Context.Sources.PreviewReplay = source => _options.Export(source).Scenario;
         _app.Context.Sources.Url = url;
     });
 

@@ -14,18 +14,30 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     /// them.</summary>
     public IReadOnlySet<int> Replicas { get; private init; } = new HashSet<int>();
 
+    /// <summary>The failures that are repeated of each ratio, rule or fault in the story's
+    /// background, by the number of its story.</summary>
+    private Dictionary<long, StoryHit[]> BackgroundHits { get; init; } = [];
+
     public static ExportScope Of(ActionStory story, ClusterView view)
     {
-        var stories = StoryChoice.WithOverlapping(story, view);
+        var background = new Background(story, view);
+        var overlapping = StoryChoice.WithOverlapping(story, view);
         var open = story.Told.Where(told => story.OpenTasks.Contains(told.Task)).ToList();
         var works = (open is [] ? story.Told : open).Select(WorkOf).ToHashSet();
         var earlier = view.Stories.Where(other =>
             other.Sequence < story.FirstEntry && other.Told.Select(WorkOf).Any(works.Contains));
-        var actions = stories.Union(earlier)
-            .SelectMany(chosen => chosen.Related.Append(chosen.Sequence));
-        return new ExportScope(actions.ToHashSet(), stories)
+        var actions = overlapping.Union(earlier)
+            .SelectMany(chosen => chosen.Related.Append(chosen.Sequence))
+            .ToHashSet();
+        var replicas = works.Select(work => work.Replica).ToHashSet();
+        var sources = view.Stories.Where(other => actions.Contains(other.Sequence)
+            && background.Contains(other) && Background.KeepsFailing(other));
+        return new ExportScope(actions, [.. overlapping.Where(one => !background.Contains(one))])
         {
-            Replicas = works.Select(work => work.Replica).ToHashSet(),
+            Replicas = replicas,
+            BackgroundHits = sources.ToDictionary(
+                source => source.Sequence,
+                source => background.FindNeeded(source, replicas).ToArray()),
         };
 
         static (string Framework, int Replica) WorkOf(ToldFailure told) =>
@@ -60,17 +72,41 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     }
 
     /// <summary>The single failures of an exported story that the scenario repeats.</summary>
-    public IEnumerable<StoryHit> HitsOf(ActionStory story) =>
-        Stories is [] || Stories.Contains(story) || story.Source == StorySource.Operator
+    public IEnumerable<StoryHit> HitsOf(ActionStory story)
+    {
+        if (BackgroundHits.TryGetValue(story.Sequence, out var needed))
+        {
+            return needed;
+        }
+
+        return Stories is [] || Stories.Contains(story) || story.Source == StorySource.Operator
             ? story.Hits
             : story.Hits.Where(hit => hit.Sequence < Stories.Min(StartOf)
                 && hit.Facts.Tasks.Any(task => Replicas.Contains(task.Replica)));
+    }
+
+    /// <summary>Whether a story is that of a ratio, a rule or a fault of which the export leaves
+    /// out failures, since they only came before or beside the chosen story.</summary>
+    public bool Shortens(ActionStory source) =>
+        BackgroundHits.TryGetValue(source.Sequence, out var needed)
+        && (source.HasMoreHits || needed.Length < source.Hits.Count);
 
     public bool Includes(long action) => IsWholeRun || Actions.Contains(action);
 
     /// <summary>Whether an earlier action is exported only because its effect was still active when
     /// the chosen story began.</summary>
     public bool IsPreparation(long action) => Stories is not [] && action < Stories.Min(StartOf);
+
+    /// <summary>The time that the framework needed to recover from an action. One that had failed
+    /// no task has only shared the recovery from the chosen story, however late that came.
+    /// </summary>
+    public TimeSpan FindRecovery(DoneAction action, ActionStory? story)
+    {
+        var recovery = (action.Hit?.ReplacedAfter ?? story?.RecoveredAfter) ?? TimeSpan.Zero;
+        var isShared = IsPreparation(action.Entry.Sequence) && story is { Told: [] }
+            && action.Entry.Time + recovery >= Stories[0].FailedAt;
+        return isShared ? TimeSpan.Zero : recovery;
+    }
 
     /// <summary>Whether a story's failure of a replica may have led to what is tested.</summary>
     public bool IsPartOfCause(long story, int replica) =>

@@ -32,6 +32,7 @@ internal sealed class RepeatedFailures
             .OrderBy(pair => pair.hit.Sequence)
             .ToList();
         _replaced.UnionWith(hits.Select(pair => pair.story.Sequence));
+        _replaced.UnionWith(stories.Where(scope.Shortens).Select(story => story.Sequence));
         AwaitedFault = hits.Select(pair => pair.hit).LastOrDefault(hit => hit.Line is null);
 
         // An empty agent matters only if it is all that has happened, or has made a framework exit.

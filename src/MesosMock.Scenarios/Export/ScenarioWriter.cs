@@ -22,7 +22,12 @@ internal static class ScenarioWriter
         if (source.View.Played is { } played && played.HasMade(number))
         {
             var body = WithChanges(played.Body, source.View.Options.Changes);
-            return (AddHead(body, played.Title, played.IsAboutWeakness, source), Problem: "");
+            var text = new ScenarioText(body, played.Title, RunLine: "")
+            {
+                IsAboutWeakness = played.IsAboutWeakness,
+                Duration = played.Duration,
+            };
+            return (AddHead(text, source), Problem: "");
         }
 
         var story = source.View.Stories.FirstOrDefault(known => known.Sequence == number);
@@ -88,27 +93,10 @@ internal static class ScenarioWriter
             return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
         }
 
-        List<string> notes = [.. bugs.Describe(), .. WarningsOf(steps, run)];
-        var leftOut = scope.CountEarlierLeftOut(view);
-        if (leftOut > 0)
-        {
-            var earlier = Counts.Of(leftOut, "earlier action");
-            notes.Add($"It leaves out {earlier}; if it passes with the bug, export all actions.");
-            title += $" (without {earlier})";
-        }
-
-        if (steps.LacksAbsence)
-        {
-            notes.Add("The framework had disconnected, but here it stays; a bug may not show.");
-            title = title is null ? null : $"{title} (without the framework's absence)";
-        }
-
-        if (scope.Stories.Any(story => story.HasMoreHits))
-        {
-            notes.Add("The story is long, so it repeats only the failures of one piece of work.");
-            title += " (without the failures of other work)";
-        }
-
+        var omissions = FindOmissions(scope, steps, view).ToList();
+        title = title is null ? null : title + string.Concat(omissions.Select(one => one.Suffix));
+        var notes = bugs.Describe().Concat(WarningsOf(steps, run))
+            .Concat(omissions.Select(omission => omission.Note));
         var writer = new ScenarioSteps(steps, bugs, repeated, start, view) { IsIdle = run.IsIdle };
         var pauses = start.Time + steps.RealTime + bugs.RealTime + writer.WaitsAfterHarm;
         string[] lines =
@@ -127,8 +115,49 @@ internal static class ScenarioWriter
         var noun = isMarked ? "marked action" : "action";
         var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
         var body = string.Join('\n', lines) + "\n";
-        var text = AddHead(body, title ?? what, bugs.HasWeakness, source);
-        return (text with { LacksMessageChange = steps.LacksMessageChange }, Problem: "");
+        var duration = start.Time + steps.RealTime + bugs.UsualPauses;
+        var text = new ScenarioText(body, title ?? what, RunLine: "")
+        {
+            IsAboutWeakness = bugs.HasWeakness,
+            LacksMessageChange = steps.LacksMessageChange,
+            Duration = Durations.Max(duration, TimeUntil(repeated.AwaitedFault, view)),
+        };
+        return (AddHead(text, source), Problem: "");
+    }
+
+    /// <summary>What the scenario leaves out of the run: for its title, and as a sentence.
+    /// </summary>
+    private static IEnumerable<(string Suffix, string Note)> FindOmissions(
+        ExportScope scope, StepList steps, ClusterView view)
+    {
+        var leftOut = scope.CountEarlierLeftOut(view);
+        List<string> earlier = leftOut > 0 ? [Counts.Of(leftOut, "earlier action")] : [];
+        if (view.Stories.Any(scope.Shortens))
+        {
+            earlier.Add("other random failures");
+        }
+
+        if (earlier.Count > 0)
+        {
+            var list = string.Join(" and ", earlier);
+            yield return (
+                $" (without {list})",
+                $"It leaves out {list}; if it passes with the bug, export all actions.");
+        }
+
+        if (steps.LacksAbsence)
+        {
+            yield return (
+                " (without the framework's absence)",
+                "The framework had disconnected, but here it stays; a bug may not show.");
+        }
+
+        if (scope.Stories.Any(story => story.HasMoreHits))
+        {
+            yield return (
+                " (without the failures of other work)",
+                "The story is long, so it repeats only the failures of one piece of work.");
+        }
     }
 
     /// <summary>The user may have changed the expectation since a scenario was written.</summary>
@@ -145,22 +174,24 @@ internal static class ScenarioWriter
         return document.Text;
     }
 
-    private static ScenarioText AddHead(
-        string body, string what, bool isAboutWeakness, ScenarioSource source)
+    /// <summary>Puts the comment that says how to run a scenario before its text.</summary>
+    private static ScenarioText AddHead(ScenarioText bare, ScenarioSource source)
     {
-        var runLine = ExportCommand.LineOf(source, isAboutWeakness);
+        var runLine = ExportCommand.LineOf(source, bare.IsAboutWeakness);
+        var notes = ExportCommand.NotesOf(source.View);
+        if (ReplayLength.Describe(bare.Duration) is { } length)
+        {
+            notes.Add($"It takes {length}.");
+        }
+
         string[] parts =
         [
             "# Exported from the console (see mesosmock help scenario-files). To run it:",
             Comment($"  {runLine}"),
-            .. ExportCommand.NotesOf(source.View).Select(Comment),
-            body,
+            .. notes.Select(Comment),
+            bare.Text,
         ];
-        return new ScenarioText(string.Join('\n', parts), what, runLine)
-        {
-            Body = body,
-            IsAboutWeakness = isAboutWeakness,
-        };
+        return bare with { Text = string.Join('\n', parts), RunLine = runLine, Body = bare.Text };
     }
 
     /// <summary>The tasks of a scenario keep running, unless a rule says that they are jobs.

@@ -141,6 +141,9 @@ internal sealed class SeenBugs
         }
     }
 
+    /// <summary>The real time of the pauses that even a correct framework sits through.</summary>
+    public TimeSpan UsualPauses => (FirstPause.Shortest + LastPause.Shortest) / _steps.Speed;
+
     /// <summary>Describes the recorded mistakes for the scenario's header comment, in words that
     /// stay true after a fix.</summary>
     public IEnumerable<string> Describe()

@@ -125,7 +125,18 @@ internal sealed class StepList
 
     /// <summary>The times at which a step's fault starts and ends by itself.</summary>
     public static IEnumerable<Instant> FindPlannedChanges(WrittenStep step) =>
-        LengthsOf(step.Action).Select(span => step.Action.Entry.Time + span);
+        LengthsOf(step.Action.Parsed).Select(span => step.Action.Entry.Time + span);
+
+    /// <summary>How long after an action its fault starts and ends by itself.</summary>
+    public static IEnumerable<TimeSpan> LengthsOf(ParsedAction action)
+    {
+        var lengths = action.Action.Info.Parameters
+            .Where(parameter =>
+                parameter.DurationRole is not (DurationRole.None or DurationRole.Delay))
+            .Select(parameter => action.Arguments.Text(parameter.Name))
+            .OfType<string>();
+        return ShortageAction.IsEnd(action) ? [] : lengths.Select(SpanOf);
+    }
 
     /// <summary>Whether a later step ends the fault that this step injected.</summary>
     public bool IsEnded(WrittenStep step)
@@ -455,9 +466,8 @@ internal sealed class StepList
         RealTime += (step.AwaitsJob ? gap : step.After) / Speed;
 
         var sequence = action.Entry.Sequence;
-        var recovery =
-            action.Hit?.ReplacedAfter ?? _stories.GetValueOrDefault(sequence)?.RecoveredAfter;
-        Instant[] recoveries = [_recoveredAt, action.Entry.Time + (recovery ?? TimeSpan.Zero)];
+        var recovery = _scope.FindRecovery(action, StoryOf(action));
+        Instant[] recoveries = [_recoveredAt, action.Entry.Time + recovery];
         _recoveredAt = recoveries.Max();
         _lastPlannedChange = FindPlannedChanges(step).Append(_lastPlannedChange).Max();
         _followsPreparation = _scope.IsPreparation(sequence) && _stop is null;
@@ -506,16 +516,6 @@ internal sealed class StepList
         DurationText.TryParse(text, out DurationDistribution? span, out _) && span is not null
             ? span.Sample(0.99)
             : TimeSpan.Zero;
-
-    private static IEnumerable<TimeSpan> LengthsOf(DoneAction action)
-    {
-        var lengths = action.Parsed.Action.Info.Parameters
-            .Where(parameter =>
-                parameter.DurationRole is not (DurationRole.None or DurationRole.Delay))
-            .Select(parameter => action.Parsed.Arguments.Text(parameter.Name))
-            .OfType<string>();
-        return ShortageAction.IsEnd(action.Parsed) ? [] : lengths.Select(SpanOf);
-    }
 }
 
 internal sealed class WrittenStep(DoneAction action)

@@ -52,6 +52,7 @@ internal sealed class FreshClusterRequest : IClusterHost
                 IsAboutWeakness = scenario.IsAboutWeakness,
                 LacksMessageChange = earlier?.LacksMessageChange ?? scenario.LacksMessageChange,
                 Repeats = FindRepeated(chosen, earlier, view),
+                Duration = scenario.Duration,
             };
             return Replay(next);
         }

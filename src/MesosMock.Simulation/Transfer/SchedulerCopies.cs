@@ -38,6 +38,7 @@ internal static class SchedulerCopies
             Repeats = codec.List(source?.Repeats, StoryCopies.CopyId),
             LacksMessageChange = codec.Flag(source?.LacksMessageChange),
             Misses = codec.List(source?.Misses, CopyMiss),
+            Duration = codec.Number(source?.Duration),
         };
 
     public static ClusterOrigin CopyOrigin(ViewCodec codec, ClusterOrigin? source) => new(

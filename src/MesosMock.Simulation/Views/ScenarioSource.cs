@@ -29,4 +29,18 @@ internal sealed record ScenarioText(string Text, string What, string RunLine)
     /// <summary>Whether the user has edited or dropped a held call or event, which the exported
     /// scenario cannot repeat.</summary>
     public bool LacksMessageChange { get; init; }
+
+    /// <summary>About how long the scenario takes until its last failure has come.</summary>
+    public TimeSpan Duration { get; init; }
+}
+
+/// <summary>Says how long a replay or an export takes, if a user would not expect that.</summary>
+internal static class ReplayLength
+{
+    private static readonly TimeSpan LongMin = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan HalfMinute = TimeSpan.FromSeconds(30);
+
+    /// <returns>Such as <c>about 5 min</c>; null for a short time.</returns>
+    public static string? Describe(TimeSpan duration) =>
+        duration >= LongMin ? $"about {SpanText.Rough(duration + HalfMinute)}" : null;
 }

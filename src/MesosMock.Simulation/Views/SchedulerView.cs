@@ -142,6 +142,9 @@ internal sealed record PlayedScenario(string Title, string Body)
     /// <summary>The earlier attempts of this replay.</summary>
     public IReadOnlyList<MissedAttempt> Misses { get; init; } = [];
 
+    /// <inheritdoc cref="ScenarioText.Duration"/>
+    public TimeSpan Duration { get; init; }
+
     public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;
 }
 

@@ -54,7 +54,7 @@ internal sealed partial class FrameworkLog(ILogger logger)
     }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "replay: {Advice:l}")]
-    public partial void AskForStart(string advice);
+    public partial void TellOfReplay(string advice);
 
     public void Write(StartTrouble trouble)
     {

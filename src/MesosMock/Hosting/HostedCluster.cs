@@ -187,6 +187,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         if (replay is not null)
         {
             supervisor.Keep(replay);
+            if (DescribeLength(replay) is { } length)
+            {
+                log?.TellOfReplay(length);
+            }
+
             Checks.BeginReplay(
                 replay.Title,
                 token => manual is null
@@ -261,11 +266,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         {
             if (progress.Request is { } request && request != lastRequest)
             {
-                log?.AskForStart(request);
+                log?.TellOfReplay(request);
             }
 
             lastRequest = progress.Request;
-            ShowReplay(progress);
+            ShowReplay(replay, progress);
         }
 
         async Task ShowWithdrawalAsync(PlayOutcome outcome)
@@ -298,7 +303,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             var attempts = LiveReplay.Prepare(replay, _live.IsSupervised).Attempts;
             var note = attempts.DescribeRepetition() is { } why ? $"{why}; {advice}" : advice;
             Checks.ChangeFirst(run => run with { Note = note });
-            log?.AskForStart(note);
+            log?.TellOfReplay(note);
         }
 
         // The scenario's commands may still be queued, and this empty question follows them.
@@ -311,7 +316,10 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     private void ShowMiss(string sentence) =>
         Checks.ChangeFirst(run => run with { IsMiss = true, Note = sentence });
 
-    private void ShowReplay(ScenarioProgress progress)
+    private static string? DescribeLength(PlayedScenario replay) =>
+        ReplayLength.Describe(replay.Duration) is { } length ? $"it takes {length}" : null;
+
+    private void ShowReplay(PlayedScenario replay, ScenarioProgress progress)
     {
         var advice = Advise(progress);
         var start = advice ?? progress.Wait ?? "the failure comes next";
@@ -320,6 +328,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         {
             start = $"{repetition}; {start}";
             wait = wait is null ? null : $"{repetition}; {wait}";
+        }
+
+        if (DescribeLength(replay) is { } length)
+        {
+            start = $"{length}; {start}";
         }
 
         var timeLeft = progress.TimeLeft;

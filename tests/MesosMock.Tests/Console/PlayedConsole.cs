@@ -19,6 +19,8 @@ internal sealed class PlayedConsole
         Run = new(traits ?? new(bug), agents);
         Terminal = new(width, height, isAscii, theme);
         Terminal.App.Context.Sources.Journal = Run.Journal;
+        Terminal.App.Context.Sources.PreviewReplay =
+            source => ScenarioWriter.Write(source).Scenario;
         Wait(0);
     }
 

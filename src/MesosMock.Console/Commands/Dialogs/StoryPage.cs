@@ -106,7 +106,7 @@ internal sealed class StoryKeys(ConsoleContext context, Func<StoryEntry?> findEn
         if (Story is { } story)
         {
             context.Close(context.Dialogs[0]);
-            context.Act($"{SchedulerActions.Replay} {story.Sequence}");
+            SchedulerKeys.PlayStory(story, context);
         }
     }
 

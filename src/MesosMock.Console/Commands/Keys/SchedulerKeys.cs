@@ -10,6 +10,8 @@ internal static class SchedulerKeys
     public const string Process = "scheduler";
     public const char OutputPaneNumber = '0';
 
+    private const string Replaces = "A fresh cluster replaces this one.";
+
     public static readonly (string Name, string Text) ReplayHint =
         (Replay, "to replay the failure");
 
@@ -108,6 +110,9 @@ internal static class SchedulerKeys
     public static string ChooseOutputKey(ConsoleContext context) =>
         context.View is { Options.RunsTasks: true } ? GlobalKeys.NameOf(OutputPaneNumber) : Output;
 
+    public static void PlayStory(ActionStory story, ConsoleContext context) => AskIfLong(
+        story.Sequence, () => context.Act($"{SchedulerActions.Replay} {story.Sequence}"), context);
+
     /// <summary>No scenario repeats the edit or the drop of one message.</summary>
     private static bool CanReplay(ConsoleContext context)
     {
@@ -142,7 +147,7 @@ internal static class SchedulerKeys
 
         if (context.View is { } view && context.Checks.Test is null && HasOnlyGoodStories(view))
         {
-            var detail = "No story has failed. A fresh cluster replaces this one.";
+            var detail = $"No story has failed. {FindLength(story: null, context)}{Replaces}";
             context.Open(new Question("replay all actions", detail, Play));
             return;
         }
@@ -154,7 +159,38 @@ internal static class SchedulerKeys
             return;
         }
 
-        Play();
+        var chosen = context.View is { } current ? StoryChoice.FindToReplay(current) : null;
+        AskIfLong(chosen?.Sequence, Play, context);
+    }
+
+    /// <param name="story">The story to replay; null for all.</param>
+    /// <param name="play">Asks the mock for the replay.</param>
+    /// <param name="context">The console.</param>
+    private static void AskIfLong(long? story, Action play, ConsoleContext context)
+    {
+        if (context.Checks.Test is null && FindLength(story, context) is { } length)
+        {
+            var title = story is null ? "replay all actions" : "replay the story";
+            context.Open(new Question(title, length + Replaces, play));
+            return;
+        }
+
+        play();
+    }
+
+    /// <returns>A sentence with a final space; null unless the replay takes long.</returns>
+    private static string? FindLength(long? story, ConsoleContext context)
+    {
+        if (context.View is not { } view || context.Sources.Journal is not { } journal)
+        {
+            return null;
+        }
+
+        var source = new ScenarioSource(Path: "", view, journal, Marked: new HashSet<long>());
+        var scenario = context.Sources.PreviewReplay(source with { Story = story });
+        return ReplayLength.Describe(scenario?.Duration ?? TimeSpan.Zero) is { } length
+            ? $"The replay takes {length}. "
+            : null;
     }
 
     private static bool HasOnlyGoodStories(ClusterView view) =>
