@@ -11,6 +11,10 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     public Func<SimulatedRunner, FrameworkTraits, FrameworkStore, FlawedClient> Create
     { get; init; } = (master, traits, store) => new FlawedFramework(master, traits, store);
 
+    /// <summary>A second framework, which its user starts by hand beside this one; null for none.
+    /// </summary>
+    public FrameworkTraits? Neighbour { get; init; }
+
     /// <summary>The name of the framework's tasks; null if each task has its own.</summary>
     public string? TaskName { get; init; }
 

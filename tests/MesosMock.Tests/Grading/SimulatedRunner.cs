@@ -14,7 +14,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private static readonly TimeSpan Stride = TimeSpan.FromMilliseconds(250);
 
-    private readonly KeptJournal _journal = new();
+    private readonly KeptJournal _journal;
     private readonly Queue<Action> _unread = new();
     private readonly List<Effect> _effects = [];
     private readonly FrameworkStore _store;
@@ -23,6 +23,10 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private readonly Linter _linter;
     private readonly TestedFramework _subject;
     private readonly TimeSpan _heartbeatInterval;
+    private readonly SimulatedRunner? _neighbour;
+
+    // The runner that moves the time: this one, or the one whose neighbour this is.
+    private readonly SimulatedRunner _first;
     private FlawedClient? _framework;
     private StreamShape _shape = StreamShape.Usual;
     private string? _streamId;
@@ -40,6 +44,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     public SimulatedRunner(MasterServerOptions options, FrameworkTraits traits)
     {
+        _first = this;
+        _journal = new();
         _traits = traits;
         _store = traits.SharedStore ?? new();
         _cluster = new(options.Cluster, new Instant(Epoch * TimeSpan.TicksPerSecond), _journal);
@@ -49,9 +55,30 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             _ => IsStarted ? new HashSet<string> { $"{_stops}" } : null;
         _heartbeatInterval = options.Cluster.HeartbeatInterval;
         _cluster.Simulator.Observers.Probe = traits.Probe is null ? null : ProbeResult.Pending;
+        _neighbour = traits.Neighbour is { } other ? new(this, other) : null;
     }
 
-    public TimeSpan Now { get; private set; }
+    private SimulatedRunner(SimulatedRunner first, FrameworkTraits traits)
+    {
+        _first = first;
+        _journal = first._journal;
+        _traits = traits with { IsByHand = true };
+        _store = new();
+        _cluster = first._cluster;
+        _linter = first._linter;
+        _subject = first._subject;
+        _heartbeatInterval = first._heartbeatInterval;
+        _streams = 1_000_000;
+    }
+
+    public TimeSpan Now
+    {
+        get => _first == this ? field : _first.Now;
+        private set;
+    }
+
+    /// <summary>The seconds since the first action; null before it.</summary>
+    public double? SinceFirstAction => (Now - _first._firstActionAt)?.TotalSeconds;
 
     public Cluster Cluster => _cluster;
 
@@ -89,8 +116,6 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     public int? ExitCode => IsStarted && !_isKilled ? _framework!.ExitCode : null;
 
     public TimeSpan? SubscribeTimeout => TimeSpan.FromSeconds(60);
-
-    private double? SinceFirstAction => (Now - _firstActionAt)?.TotalSeconds;
 
     private string? SentStreamId => _traits.KeepsFirstStreamId ? "stream-0" : _streamId;
 
@@ -135,6 +160,10 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     {
         _starts++;
         _framework = _traits.Create(this, _traits, _store);
+        if (_starts == 1)
+        {
+            _neighbour?.StartFramework();
+        }
     }
 
     public Task<LineOutcome> DoAsync(string line)
@@ -189,7 +218,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <returns>The status.</returns>
     public int Subscribe(Call call)
     {
-        TakeEffects();
+        _first.TakeEffects();
         if (_asksAtTheDoor
             && _cluster.Apply(new Command.Knock(call)) is { Content: ReplyContent.Spoilt } refusal)
         {
@@ -318,12 +347,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _cluster.AdvanceTo(isStopped ? _cluster.Now : _cluster.Now + Stride);
         ShowIfUrgent();
         TakeEffects();
-        if (Now.Ticks % _heartbeatInterval.Ticks == 0 && _streamId is not null
-            && _cluster.Simulator.FrameworkTable.FindByStream(_streamId) is not null)
-        {
-            _unread.Enqueue(() => Receive(new() { Type = EventType.Heartbeat }, null));
-        }
-
+        SendHeartbeatIfDue();
         if (_isKilled)
         {
             EndProcess();
@@ -333,6 +357,8 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
             RunFramework();
         }
 
+        _neighbour?.SendHeartbeatIfDue();
+        _neighbour?.RunFramework();
         Supervise();
         if (ShowsProcess)
         {
@@ -350,6 +376,15 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             _cluster.Apply(new Command.Report(
                 finding.Rule, finding.Severity, finding.Framework, finding.Message, 0));
+        }
+    }
+
+    private void SendHeartbeatIfDue()
+    {
+        if (Now.Ticks % _heartbeatInterval.Ticks == 0 && _streamId is not null
+            && _cluster.Simulator.FrameworkTable.FindByStream(_streamId) is not null)
+        {
+            _unread.Enqueue(() => Receive(new() { Type = EventType.Heartbeat }, null));
         }
     }
 
@@ -393,38 +428,46 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _cluster.TakeEffects(_effects);
         foreach (var effect in _effects)
         {
-            switch (effect)
+            if (effect is Effect.SkipTime skip)
             {
-                case Effect.AskBeforeSubscribe ask:
-                    _asksAtTheDoor = ask.IsWanted;
-                    break;
-                case Effect.SkipTime skip:
-                    _cluster.AdvanceTo(_cluster.Now + skip.Span);
-                    break;
-                case Effect.Shape shape when shape.StreamId == _streamId:
-                    _shape = shape.Form;
-                    break;
-                case Effect.Send send when send.StreamId == _streamId && !_shape.Discards:
-                    _unread.Enqueue(() => Receive(send.Event, null));
-                    break;
-                case Effect.SendDamaged { Damage.Kind: RecordDamageKind.Truncated } part
-                    when part.StreamId == _streamId:
-                case Effect.Cut(var id, StreamCut.MidRecord) when id == _streamId:
-                    _shape = StreamShape.Usual;
-                    _unread.Enqueue(() => _framework!.DisconnectInsideRecord());
-                    break;
-                case Effect.SendDamaged send when send.StreamId == _streamId:
-                    _unread.Enqueue(() => Receive(send.Event, send.Damage.Kind));
-                    break;
-                case Effect.Cut cut when cut.StreamId == _streamId:
-                case Effect.EndStream end when end.StreamId == _streamId:
-                    _shape = StreamShape.Usual;
-                    _unread.Enqueue(() => _framework!.Disconnect());
-                    break;
+                _cluster.AdvanceTo(_cluster.Now + skip.Span);
             }
+
+            Take(effect);
+            _neighbour?.Take(effect);
         }
 
         _effects.Clear();
+    }
+
+    private void Take(Effect effect)
+    {
+        switch (effect)
+        {
+            case Effect.AskBeforeSubscribe ask:
+                _asksAtTheDoor = ask.IsWanted;
+                break;
+            case Effect.Shape shape when shape.StreamId == _streamId:
+                _shape = shape.Form;
+                break;
+            case Effect.Send send when send.StreamId == _streamId && !_shape.Discards:
+                _unread.Enqueue(() => Receive(send.Event, null));
+                break;
+            case Effect.SendDamaged { Damage.Kind: RecordDamageKind.Truncated } part
+                when part.StreamId == _streamId:
+            case Effect.Cut(var id, StreamCut.MidRecord) when id == _streamId:
+                _shape = StreamShape.Usual;
+                _unread.Enqueue(() => _framework!.DisconnectInsideRecord());
+                break;
+            case Effect.SendDamaged send when send.StreamId == _streamId:
+                _unread.Enqueue(() => Receive(send.Event, send.Damage.Kind));
+                break;
+            case Effect.Cut cut when cut.StreamId == _streamId:
+            case Effect.EndStream end when end.StreamId == _streamId:
+                _shape = StreamShape.Usual;
+                _unread.Enqueue(() => _framework!.Disconnect());
+                break;
+        }
     }
 
     private void Receive(Event message, RecordDamageKind? damage) => _framework!.Receive(
