@@ -11,6 +11,10 @@ internal sealed class Background(ActionStory story, ClusterView view)
     public static bool KeepsFailing(ActionStory source) => source.Source != StorySource.Operator
         && source.Hits is [.., { Fault: null } or { Firings: > 1 }];
 
+    /// <summary>To repeat such a failure, a scenario must first run all jobs before that one.
+    /// </summary>
+    public static bool HitsJob(StoryHit hit) => hit.Facts.Tasks.Any(task => !task.IsService);
+
     /// <summary>Whether another story only prepares the cluster for the exported one.</summary>
     public bool Contains(ActionStory other)
     {
@@ -41,19 +45,23 @@ internal sealed class Background(ActionStory story, ClusterView view)
             .SelectMany(hit => hit.Facts.Tasks, (_, task) => task.Replica)
             .Union(replicas)
             .ToHashSet();
-        return hits.Where(hit => IsAmidStory(hit) || IsActive(hit)
+        return hits.Where(hit => IsAmidStory(hit) || (IsActive(hit) && !HitsJob(hit))
             || hit.Facts.Tasks.Any(task => blamed.Contains(task.Replica)));
     }
 
-    /// <summary>A task may survive its agent's restart, and be replaced an hour later.</summary>
+    /// <summary>Whether a failure and the story's recovery overlap. A task may survive its agent's
+    /// restart, and be replaced an hour later.</summary>
     private bool IsAmidStory(StoryHit hit)
     {
         var longest = LastingProblem.LengthMin * view.Options.Speed;
-        return hit.Time + Durations.Min(hit.ReplacedAfter, longest) >= story.Time;
+        var isInTime = hit.Time + Durations.Min(hit.ReplacedAfter, longest) >= story.Time
+            && hit.Time <= story.Time + (story.TimeToRecover ?? longest);
+        return isInTime && !HitsJob(hit);
     }
 
     /// <summary>Whether a failure had yet to end by itself, as a partition does.</summary>
-    private bool IsActive(StoryHit hit) => ActionLines.Parse(hit.Line ?? "") is { } action
+    private bool IsActive(StoryHit hit) => hit.Time <= story.Time
+        && ActionLines.Parse(hit.Line ?? "") is { } action
         && StepList.LengthsOf(action).Any(length => hit.Time + length >= story.Time);
 
     private bool IsBlamed(StoryHit hit)

@@ -21,12 +21,13 @@ internal static class ExportCommand
     }
 
     /// <summary>The sentences that say what the user must add to the command or the file.</summary>
-    public static List<string> NotesOf(ClusterView view)
+    public static List<string> NotesOf(ClusterView view, string? framework)
     {
         List<string> notes = [.. view.Options.Rerun?.Notes ?? []];
         if (view.Scheduler is null)
         {
-            notes.Add($"Replace {UnknownCommand} with your command; {{url}} is the master.");
+            var whose = framework is null ? "your" : $"{framework}'s";
+            notes.Add($"Replace {UnknownCommand} with {whose} command; {{url}} is the master.");
         }
 
         var keys = ChangedKeys.OfRunningCluster(view, view.Options)

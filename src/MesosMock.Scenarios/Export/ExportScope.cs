@@ -10,6 +10,8 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 {
     public bool IsWholeRun => Actions.Count == 0;
 
+    public TestedChoice Tested { get; init; } = TestedChoice.None;
+
     /// <summary>The replicas whose earlier failures are exported, too, since a framework may count
     /// them.</summary>
     public IReadOnlySet<int> Replicas { get; private init; } = new HashSet<int>();
@@ -18,12 +20,23 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     /// background, by the number of its story.</summary>
     private Dictionary<long, StoryHit[]> BackgroundHits { get; init; } = [];
 
+    /// <param name="marked">The numbers of the exported actions; empty for all.</param>
+    /// <param name="view">The cluster.</param>
+    public static ExportScope Of(IReadOnlySet<long> marked, ClusterView view)
+    {
+        var scope = new ExportScope(marked, Stories: []);
+        var stories = view.Stories.Where(story => scope.Includes(story.Sequence));
+        return scope with { Tested = TestedChoice.Of(view, [.. stories]) };
+    }
+
     public static ExportScope Of(ActionStory story, ClusterView view)
     {
         var background = new Background(story, view);
         var overlapping = StoryChoice.WithOverlapping(story, view);
-        var open = story.Told.Where(told => story.OpenTasks.Contains(told.Task)).ToList();
-        var works = (open is [] ? story.Told : open).Select(WorkOf).ToHashSet();
+        var tested = TestedChoice.Of(view, story.Sequence);
+        var own = story.Told.Where(told => !tested.Others.Contains(told.Framework)).ToList();
+        var open = own.FindAll(told => story.OpenTasks.Contains(told.Task));
+        var works = (open is [] ? own : open).Select(WorkOf).ToHashSet();
         var earlier = view.Stories.Where(other =>
             other.Sequence < story.FirstEntry && other.Told.Select(WorkOf).Any(works.Contains));
         var actions = overlapping.Union(earlier)
@@ -34,6 +47,7 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
             && background.Contains(other) && Background.KeepsFailing(other));
         return new ExportScope(actions, [.. overlapping.Where(one => !background.Contains(one))])
         {
+            Tested = tested,
             Replicas = replicas,
             BackgroundHits = sources.ToDictionary(
                 source => source.Sequence,
@@ -90,6 +104,12 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     public bool Shortens(ActionStory source) =>
         BackgroundHits.TryGetValue(source.Sequence, out var needed)
         && (source.HasMoreHits || needed.Length < source.Hits.Count);
+
+    /// <summary>Whether the exported part of a story has failed a job.</summary>
+    public bool HitsJob(ActionStory story) =>
+        BackgroundHits.TryGetValue(story.Sequence, out var needed)
+            ? needed.Any(Background.HitsJob)
+            : story.Told.Any(told => !told.IsService);
 
     public bool Includes(long action) => IsWholeRun || Actions.Contains(action);
 

@@ -44,12 +44,13 @@ internal sealed class LastingNames
         _firstActionAt = firstActionAt;
         _frameworks = [.. view.Frameworks.Concat(view.CompletedFrameworks)];
 
-        // The oldest framework is under test, unless it had left before the first action.
+        // Its oldest id is under test, unless that had left before the first action.
         var oldestFirst = _frameworks
-            .Where(framework => !framework.IsPhantom)
+            .Where(framework => framework.HasSubscribed)
+            .Where(framework => !start.Tested.Others.Contains(framework.Info.Name))
             .OrderBy(framework => framework.RegisteredAt)
             .ToList();
-        var oldestPresent = oldestFirst.Find(framework => !HadLeftBefore(framework, firstActionAt));
+        var oldestPresent = oldestFirst.Find(framework => !framework.HadLeftBefore(firstActionAt));
         Tested = oldestPresent ?? oldestFirst.FirstOrDefault();
         _names = new(oldestFirst.SelectMany(PastRun.AllTasksOf));
         _subscriptionSequence = run.HasGaps ? null : run.FirstSubscription?.Sequence;
@@ -105,7 +106,7 @@ internal sealed class LastingNames
             && written.FailsAgents() && !written.DrawsTargets();
         if (step.Action is { Hit.Running: > 1 and var running, HitsStart: false })
         {
-            found.Conditions.Add($"count(task(state=RUNNING)) >= {running}");
+            found.Conditions.Add($"{_start.CountOf("RUNNING")} >= {running}");
         }
 
         var condition = string.Join(" and ", found.Conditions.Distinct());
@@ -120,11 +121,14 @@ internal sealed class LastingNames
         }
     }
 
+    /// <summary>The name of a task's framework; null if there was no other framework.</summary>
+    public static string? OwnerOf(TaskIdentity task) =>
+        Selector.Of(task.Selector).Find(TargetField.Framework) is { Globs: [var name] }
+            ? name.Text
+            : null;
+
     private static FieldCondition StateOf(params string[] states) =>
         FieldCondition.Of(TargetField.State, states);
-
-    private static bool HadLeftBefore(FrameworkView framework, Instant time) =>
-        framework.UnregisteredAt < time || framework.DisconnectedAt < time;
 
     private static Selector With(Selector selector, FieldCondition field) =>
         selector.Find(field.Field) is null
@@ -207,8 +211,7 @@ internal sealed class LastingNames
             ? action with { Facts = facts with { Tasks = [.. facts.Tasks.Where(IsOwn)] } }
             : action;
 
-        bool IsOwn(TaskIdentity task) => Selector.Of(task.Selector).Find(TargetField.Framework)
-            is not { Globs: [var name] } || name.Text == Framework;
+        bool IsOwn(TaskIdentity task) => (OwnerOf(task) ?? Framework) == Framework;
     }
 
     /// <summary>The tasks for the one target of a fault; none if that must name its agents.

@@ -25,7 +25,7 @@ internal sealed class PastJobs
         _areReal = view.Options.RunsTasks;
         _start = start;
         var frameworks = view.Frameworks.Concat(view.CompletedFrameworks);
-        _tasks = [.. frameworks.Where(known => !known.IsPhantom).SelectMany(PastRun.AllTasksOf)];
+        _tasks = [.. frameworks.Where(known => known.HasSubscribed).SelectMany(PastRun.AllTasksOf)];
         _byPattern = _tasks.ToLookup(task => NamePattern.Of(task.Info.Name));
         var endByThemselves = _areReal || view.DrawnEnds.Any(end => end.Value > 0);
         HasFinished = endByThemselves && _tasks.Exists(IsFinished);

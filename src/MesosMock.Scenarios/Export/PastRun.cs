@@ -39,8 +39,8 @@ internal sealed class PastRun
             }
         }
 
-        FrameworkView[] real =
-            [.. view.Frameworks.Concat(view.CompletedFrameworks).Where(known => !known.IsPhantom)];
+        var frameworks = view.Frameworks.Concat(view.CompletedFrameworks);
+        FrameworkView[] real = [.. frameworks.Where(known => known.HasSubscribed)];
         IsIdle = real.Length > 0 && !_hasSeenTask && !real.SelectMany(AllTasksOf).Any();
     }
 

@@ -36,7 +36,7 @@ internal sealed class RepeatedFailures
         AwaitedFault = hits.Select(pair => pair.hit).LastOrDefault(hit => hit.Line is null);
 
         // An empty agent matters only if it is all that has happened, or has made a framework exit.
-        hits.RemoveAll(pair => pair.hit.Line is null);
+        hits.RemoveAll(pair => pair.hit.Line is null || IsOfOthers(pair.hit));
         var hasHitTask = hits.Exists(pair => pair.hit.Facts.Tasks is not []);
         hits.RemoveAll(pair => hasHitTask && pair.hit.Facts is { Agents: not [], Tasks: [] }
             && pair.story.Judgement?.Problem?.Damage != Damage.Dead);
@@ -98,6 +98,9 @@ internal sealed class RepeatedFailures
                 : null,
         };
     }
+
+    private bool IsOfOthers(StoryHit hit) => hit.Facts.Tasks is not []
+        && hit.Facts.Tasks.All(task => _start.Tested.Others.Contains(LastingNames.OwnerOf(task)));
 
     /// <summary>The job whose failure a step plans when the job starts, so that the step holds up
     /// no step of another job; null for other failures.</summary>

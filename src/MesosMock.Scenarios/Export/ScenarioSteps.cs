@@ -14,7 +14,6 @@ internal sealed class ScenarioSteps(
     private const int SeenMax = 8;
     private const int StartingJobsMax = 2;
     private const string Connected = "count(framework(state=connected)) > 0";
-    private const string Running = "count(task(state=RUNNING)) > 0";
     private const string Steady = "steady";
     private const string Duel = "framework.duel";
 
@@ -40,6 +39,11 @@ internal sealed class ScenarioSteps(
     /// <summary>The scenario expression that holds while the framework is healthy.</summary>
     private string Healthy =>
         IsIdle && !IsStated(FrameworkDesign.HealthyKey) ? Connected : Steady;
+
+    private string Running => $"{CountOf("RUNNING")} > 0";
+
+    /// <summary>Keeps the findings and the tasks of other frameworks out of a condition.</summary>
+    private string Owner => Template.Escape(start.OwnerField);
 
     /// <summary>The time limit for a start that took long; null if the usual one is enough.
     /// </summary>
@@ -76,6 +80,8 @@ internal sealed class ScenarioSteps(
 
     public IEnumerable<string> Write() => WriteOpening().Concat(WriteActions());
 
+    private string CountOf(string state) => Template.Escape(start.CountOf(state));
+
     private bool IsStated(string key) => ChangedKeys.OfRunningCluster(view, view.Options)
         .Exists(changed => changed.Key == $"{FrameworkDesign.Table}.{key}");
 
@@ -87,11 +93,11 @@ internal sealed class ScenarioSteps(
     {
         if (view.Lint.IsEnabled)
         {
-            yield return Table(("never", "lint(error)"));
+            yield return Table(("never", $"lint(error{Owner})"));
             foreach (var (rule, severity) in bugs.Rules)
             {
                 var verdict = severity == Severity.Error ? null : "weak";
-                yield return Table(("never", $"lint({rule})"), ("otherwise", verdict));
+                yield return Table(("never", $"lint({rule}{Owner})"), ("otherwise", verdict));
             }
         }
 
@@ -109,8 +115,8 @@ internal sealed class ScenarioSteps(
         {
             // An update may be sent twice, but the master lists only so many finished tasks.
             var finished = start.JobsBefore <= view.Options.CompletedTasksPerFrameworkMax / 2
-                ? "count(task(state=FINISHED))"
-                : "event(UPDATE, state=FINISHED)";
+                ? CountOf("FINISHED")
+                : $"event(UPDATE, state=FINISHED{Owner})";
             yield return Table(("wait", $"{finished} >= {start.JobsBefore}"), ("within", JobLimit));
             if (start.Work is not { Running: 0 } && First?.Moment is null)
             {
@@ -156,7 +162,7 @@ internal sealed class ScenarioSteps(
 
             // As many jobs need not run side by side again.
             _ when start.JobsBefore > 0 && First?.Targets is [] => null,
-            var work => $"count(task(state=RUNNING)) >= {work.Running}",
+            var work => $"{CountOf("RUNNING")} >= {work.Running}",
         };
     }
 
@@ -192,7 +198,7 @@ internal sealed class ScenarioSteps(
         (string State, int Count)[] counts =
             [("STAGING", had.Staging), ("STARTING", had.Starting), ("RUNNING", had.Running)];
         var present = counts.Where(one => one.Count > 0);
-        return [.. present.Select(one => $"count(task(state={one.State})) >= {one.Count}")];
+        return [.. present.Select(one => $"{CountOf(one.State)} >= {one.Count}")];
     }
 
     private IEnumerable<string> WriteActions()

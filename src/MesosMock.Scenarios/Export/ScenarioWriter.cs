@@ -16,16 +16,22 @@ internal static class ScenarioWriter
     {
         if (source.Story is not { } number)
         {
-            return Write(source, new ExportScope(source.Marked, Stories: []), title: null);
+            return Write(source, ExportScope.Of(source.Marked, source.View), title: null);
         }
 
         if (source.View.Played is { } played && played.HasMade(number))
         {
+            if (TestedChoice.Of(source.View, number).Refusal is { } refusal)
+            {
+                return (Scenario: null, Problem: refusal);
+            }
+
             var body = WithChanges(played.Body, source.View.Options.Changes);
             var text = new ScenarioText(body, played.Title, RunLine: "")
             {
                 IsAboutWeakness = played.IsAboutWeakness,
                 Duration = played.Duration,
+                Framework = played.Framework,
             };
             return (AddHead(text, source), Problem: "");
         }
@@ -40,6 +46,10 @@ internal static class ScenarioWriter
     /// is dropped.</summary>
     public static string SeedLineOf(ClusterView view) =>
         $"seed = {view.Options.Seed & long.MaxValue}";
+
+    /// <summary>The line that names the framework under test; none for null.</summary>
+    public static string[] NameLineOf(string? framework) =>
+        framework is null ? [] : [$"{ScenarioReader.FrameworkNameKey} = {Quote(framework)}"];
 
     public static string Comment(string text) => $"# {Visible(text)}";
 
@@ -71,6 +81,11 @@ internal static class ScenarioWriter
     private static (ScenarioText? Scenario, string Problem) Write(
         ScenarioSource source, ExportScope scope, string? title)
     {
+        if (scope.Tested.Refusal is { } refusal)
+        {
+            return (Scenario: null, Problem: refusal);
+        }
+
         var view = source.View;
         var run = new PastRun(source.Journal, view);
         var start = new StartState(scope, view);
@@ -103,6 +118,7 @@ internal static class ScenarioWriter
         [
             .. notes.Select(Comment),
             SeedLineOf(view),
+            .. NameLineOf(scope.Tested.StatedName),
             .. TimeoutOf(pauses + TimeUntil(repeated.AwaitedFault, view)),
             "",
             "step = [",
@@ -115,14 +131,30 @@ internal static class ScenarioWriter
         var noun = isMarked ? "marked action" : "action";
         var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
         var body = string.Join('\n', lines) + "\n";
-        var duration = start.Time + steps.RealTime + bugs.UsualPauses;
+        var duration = EstimateSteps(steps, start, view) + bugs.UsualPauses;
         var text = new ScenarioText(body, title ?? what, RunLine: "")
         {
             IsAboutWeakness = bugs.HasWeakness,
             LacksMessageChange = steps.LacksMessageChange,
+            Framework = scope.Tested.StatedName,
             Duration = Durations.Max(duration, TimeUntil(repeated.AwaitedFault, view)),
         };
         return (AddHead(text, source), Problem: "");
+    }
+
+    /// <summary>The real time until the last step. A job comes as late as it did in the run.
+    /// </summary>
+    private static TimeSpan EstimateSteps(StepList steps, StartState start, ClusterView view)
+    {
+        var written = steps.Steps.Where(step => step.Line is not null).ToList();
+        var untilFirst = start.JobsBefore > 0 && written is [var first, ..]
+            ? TimeOf(first)
+            : start.Work?.StartTime ?? TimeSpan.Zero;
+        var ofJobs = written.Where(step => step is { AwaitsJob: true, Targets: not [] });
+        return ofJobs.Select(TimeOf).Append(untilFirst + steps.RealTime).Max();
+
+        TimeSpan TimeOf(WrittenStep step) =>
+            (step.Action.Entry.Time - view.StartedAt) / view.Options.Speed;
     }
 
     /// <summary>What the scenario leaves out of the run: for its title, and as a sentence.
@@ -143,6 +175,18 @@ internal static class ScenarioWriter
             yield return (
                 $" (without {list})",
                 $"It leaves out {list}; if it passes with the bug, export all actions.");
+        }
+
+        var others = view.Stories.Where(story => scope.Includes(story.Sequence))
+            .SelectMany(story => story.Frameworks, (_, hit) => hit.Name)
+            .Intersect(scope.Tested.Others)
+            .ToList();
+        if (others.Count > 0)
+        {
+            var list = JudgementText.List(others);
+            yield return (
+                $" (without {list})",
+                $"It tests only {scope.Tested.Name}, although the failures also hit {list}.");
         }
 
         if (steps.LacksAbsence)
@@ -178,7 +222,7 @@ internal static class ScenarioWriter
     private static ScenarioText AddHead(ScenarioText bare, ScenarioSource source)
     {
         var runLine = ExportCommand.LineOf(source, bare.IsAboutWeakness);
-        var notes = ExportCommand.NotesOf(source.View);
+        var notes = ExportCommand.NotesOf(source.View, bare.Framework);
         if (ReplayLength.Describe(bare.Duration) is { } length)
         {
             notes.Add($"It takes {length}.");

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Selectors;
+
 namespace MesosMock.Scenarios.Export;
 
 /// <summary>What the exported stories have recorded of the framework's work before their failures.
@@ -9,9 +11,11 @@ internal sealed class StartState
     public StartState(ExportScope scope, ClusterView view)
     {
         _view = view;
+        Tested = scope.Tested;
         var stories = view.Stories.Where(story => scope.Includes(story.Sequence)
             && (story.Source != StorySource.Configuration || scope.Repeats(story))).ToList();
-        var withWork = stories.FindAll(story => story.Work is not null);
+        var withWork =
+            stories.FindAll(story => story.Work is not null && !scope.Tested.HasOtherStart(story));
         if (FindMain(withWork) is { } first && FindFreshWork(first) is { } work)
         {
             ReadWork(withWork, first, work);
@@ -19,12 +23,14 @@ internal sealed class StartState
 
         if (FindMain(stories) is { } main)
         {
-            ReadJobs(stories, main);
+            ReadJobs(stories, main, hitsJob: stories.Exists(scope.HitsJob));
         }
 
         ActionStory? FindMain(List<ActionStory> candidates) =>
             candidates.Find(scope.Stories.Contains) ?? candidates.FirstOrDefault();
     }
+
+    public TestedChoice Tested { get; }
 
     /// <summary>Null if the scenario must learn the work, or the user has stated it.</summary>
     public SeenWork? Work { get; private set; }
@@ -50,6 +56,12 @@ internal sealed class StartState
 
     public PastJobs Jobs => field ??= new(_view, this);
 
+    /// <summary>The last field of a selector that must match no other framework; empty without
+    /// others.</summary>
+    public string OwnerField => Tested.StatedName is { } name && Glob.FindProblem(name) is null
+        ? $",framework={SelectorWriter.Quote(name)}"
+        : "";
+
     /// <summary>What the stories expected, by what is stated now.</summary>
     public Expectation Expectation => field ??= Expectation.Of(
         _view.Options.Design,
@@ -57,6 +69,9 @@ internal sealed class StartState
         {
             End = PastRun.IsFinishedJob(_view) ? WorkEnd.Reached : WorkEnd.Unknown,
         });
+
+    /// <summary>Counts the tested framework's tasks in a state, as an expression.</summary>
+    public string CountOf(string state) => $"count(task(state={state}{OwnerField}))";
 
     /// <summary>A fresh framework lacks the tasks that it has added at earlier failures.</summary>
     public int CountAddedBefore(ActionStory? later)
@@ -102,7 +117,7 @@ internal sealed class StartState
             : null;
     }
 
-    private void ReadJobs(List<ActionStory> stories, ActionStory main)
+    private void ReadJobs(List<ActionStory> stories, ActionStory main, bool hitsJob)
     {
         var failedAt = main.Hits is [var hit, ..] ? hit.Time : main.Time;
         var wait = (failedAt - _view.StartedAt) / _view.Options.Speed;
@@ -116,7 +131,6 @@ internal sealed class StartState
         JobsBefore = KeepsJobTimes || mayBeOnlyJobs
             ? finished
             : Math.Min(finished, Jobs.CountBeforeStage(failedAt));
-        var hitsJob = stories.SelectMany(story => story.Told).Any(told => !told.IsService);
         if (KeepsJobTimes || JobsBefore > 0 || hitsJob)
         {
             // Real jobs may take longer on another machine.

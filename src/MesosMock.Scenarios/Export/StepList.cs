@@ -203,7 +203,7 @@ internal sealed class StepList
 
         var sequence = action.Entry.Sequence;
         _written[sequence] = step;
-        step.Moment = _stories.GetValueOrDefault(sequence)?.Moment;
+        step.Moment = MomentOf(action);
         step.IsPreparation = _scope.IsPreparation(sequence);
         if (!step.IsPreparation)
         {
@@ -249,6 +249,9 @@ internal sealed class StepList
     private ActionStory? StoryOf(DoneAction action) =>
         action.Origin ?? _stories.GetValueOrDefault(action.Entry.Sequence);
 
+    private StoryMoment? MomentOf(DoneAction action) =>
+        StoryOf(action) is { } story && !_scope.Tested.HasOtherStart(story) ? story.Moment : null;
+
     /// <param name="action">The action that stands for the stop.</param>
     /// <param name="stop">The stop.</param>
     /// <param name="next">The exported action that follows it; null for none.</param>
@@ -265,7 +268,7 @@ internal sealed class StepList
         {
             Line = Step.Restart,
             Down = FindDowntime(action.Entry, back),
-            Moment = unheard is null ? null : StoryOf(unheard)?.Moment,
+            Moment = unheard is null ? null : MomentOf(unheard),
             IsPreparation = unheard is null && _scope.IsPreparation(stop.Sequence),
         };
         step.Notes.Add("The framework was down. Delete this step if you had not stopped it.");
@@ -344,6 +347,12 @@ internal sealed class StepList
         if (ActionLines.FindDanger(action.Line) is not null)
         {
             return "a scenario writes no file";
+        }
+
+        if (action.Parsed.Action is not HealAllAction
+            && StoryOf(action) is { Hits: [] } story && _scope.Tested.IsOfOthers(story))
+        {
+            return $"it has hit only {story.Frameworks[0].Name}";
         }
 
         if (action.Parsed.Action.Info.Role == ActionRole.HeldMessage)

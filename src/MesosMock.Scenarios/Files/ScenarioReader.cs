@@ -7,6 +7,7 @@ namespace MesosMock.Scenarios.Files;
 internal static class ScenarioReader
 {
     public const string ToldKey = "told";
+    public const string FrameworkNameKey = "framework_name";
 
     private const string SeedKey = "seed";
     private const int AnyFreePort = 0;
@@ -16,7 +17,7 @@ internal static class ScenarioReader
     private static readonly string[] Keys =
     [
         "name", SeedKey, "timeout", "subscribe_timeout", "config", "cluster", "variables", "job",
-        FrameworkDesign.Table, ToldKey, FailureCounts.Key, Attempts.Key, "step",
+        FrameworkNameKey, FrameworkDesign.Table, ToldKey, FailureCounts.Key, Attempts.Key, "step",
     ];
 
     private static readonly OptionType<int> FailureCount =
@@ -96,10 +97,7 @@ internal static class ScenarioReader
         // Keys set in the scenario file override those in the configuration file that it uses.
         var designReport = new ConfigurationReport(path, document, flags: []);
         var design = ReadDesign(designReport, root, cluster.Settings?.Cluster.Design ?? new());
-        var assumptions = new Assumptions
-        {
-            SubscribeTimeout = root.ReadDuration("subscribe_timeout") ?? TimeSpan.Zero,
-        };
+        var assumptions = ReadAssumptions(root);
         var jobTable = root.Table("job");
         var job = jobTable is null ? null : ReadJob(new ScenarioTable(file, jobTable, "job: "));
         var told = ReadTold(file, root.Table(ToldKey));
@@ -214,6 +212,12 @@ internal static class ScenarioReader
             }
         }
     }
+
+    private static Assumptions ReadAssumptions(ScenarioTable root) => new()
+    {
+        Name = root.TryRead(FrameworkNameKey, OptionTypes.AnyText, out var name) ? name : null,
+        SubscribeTimeout = root.ReadDuration("subscribe_timeout") ?? TimeSpan.Zero,
+    };
 
     private static FrameworkDesign ReadDesign(
         ConfigurationReport report, ScenarioTable root, FrameworkDesign defaults)

@@ -53,11 +53,12 @@ internal sealed class FreshClusterRequest : IClusterHost
                 LacksMessageChange = earlier?.LacksMessageChange ?? scenario.LacksMessageChange,
                 Repeats = FindRepeated(chosen, earlier, view),
                 Duration = scenario.Duration,
+                Framework = scenario.Framework,
             };
             return Replay(next);
         }
 
-        var isUntouched = source.Story is null
+        var isUntouched = source.Story is null && TestedChoice.Of(view, story: null).Refusal is null
             && view.Stories.All(known => known.Source == StorySource.Configuration);
         return isUntouched ? Replay(WriteStartOnly(view)) : problem;
     }
@@ -108,21 +109,24 @@ internal sealed class FreshClusterRequest : IClusterHost
     /// any fault is injected.</summary>
     private static PlayedScenario WriteStartOnly(ClusterView view)
     {
-        var start = new StartState(new(Actions: new HashSet<long>(), Stories: []), view);
+        var start = new StartState(ExportScope.Of(marked: new HashSet<long>(), view), view);
+        var name = start.Tested.StatedName;
+        var errors = $"lint(error{Template.Escape(start.OwnerField)})";
         var design = start.Expectation.ToDesign();
         string[] steps =
         [
-            """{ never = "lint(error)" },""",
+            $"{{ never = {ScenarioWriter.Quote(errors)} }},",
             .. ScenarioSteps.WorkStepOf(view),
             """{ expect = "steady", within = "60s" },""",
         ];
         string[] lines =
         [
+            .. ScenarioWriter.NameLineOf(name),
             "step = [",
             .. steps.Select(step => $"  {step}"),
             "]",
             .. ClusterTables.LinesOf(view, view.Options with { Design = design }),
         ];
-        return new("the framework's start", string.Join('\n', lines) + "\n");
+        return new("the framework's start", string.Join('\n', lines) + "\n") { Framework = name };
     }
 }

@@ -231,16 +231,19 @@ internal sealed class LivePlay(
         }
 
         steps.AddRange(file.Steps);
+        var name = TestedChoice.Of(view, stories: [], _framework.Facts.Seen.Name).StatedName;
         string[] lines =
         [
             $"# {check.Description}",
             ScenarioWriter.SeedLineOf(view),
+            .. ScenarioWriter.NameLineOf(name),
             file.ScenarioOf(steps).ToToml().TrimEnd(),
             .. ClusterTables.LinesOf(view, view.Options with { Design = file.Design }),
         ];
         return new PlayedScenario($"check {check.Id}", string.Join('\n', lines) + "\n")
         {
             FirstEntry = _firstEntry ?? 0,
+            Framework = name,
         };
     }
 

@@ -101,6 +101,16 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
             outcome = outcome with { Sentence = sentence, OwnSummary = HadNoFailure };
         }
 
+        if (outcome.Verdict == Verdict.Pass && played.Framework is { } name)
+        {
+            var summary = outcome.OwnSummary ?? $"{name} has survived it";
+            outcome = outcome with
+            {
+                Sentence = $"{outcome.Sentence}; only {name} was tested",
+                OwnSummary = $"{summary}; no other framework was tested",
+            };
+        }
+
         var caveat = played.LacksMessageChange ? WithoutMessageChange : "";
         return outcome with
         {

@@ -10,7 +10,8 @@ namespace MesosMock.Scenarios.Live;
 /// leave its tasks behind.
 /// </summary>
 /// <param name="earlier">The frameworks of the earlier clusters.</param>
-internal sealed class ManualStart(IEnumerable<FrameworkId> earlier)
+/// <param name="tested">The name of the framework under test; null for any.</param>
+internal sealed class ManualStart(IEnumerable<FrameworkId> earlier, string? tested = null)
 {
     // More ids than this are still refused before the start, but not after it.
     private const int RefusedMax = ClusterOrigin.EarlierFrameworksMax + 64;
@@ -37,7 +38,11 @@ internal sealed class ManualStart(IEnumerable<FrameworkId> earlier)
             return false;
         }
 
-        _arrived.TrySetResult();
+        if (IsTested(info.Name))
+        {
+            _arrived.TrySetResult();
+        }
+
         await _ready.Task;
         return true;
     }
@@ -50,7 +55,7 @@ internal sealed class ManualStart(IEnumerable<FrameworkId> earlier)
     public async Task WaitAsync(
         string address, Action<string> advise, CancellationToken cancellationToken)
     {
-        var start = ScenarioProgress.AskForStart(address);
+        var start = ScenarioProgress.AskForStart(tested, address);
         advise(start);
         if (await WaitForAsync(Task.WhenAny(_arrived.Task, _refusal.Task))
             && !_arrived.Task.IsCompleted)
@@ -82,6 +87,8 @@ internal sealed class ManualStart(IEnumerable<FrameworkId> earlier)
         Admit();
     }
 
+    private bool IsTested(string name) => tested is null || name == tested;
+
     private bool IsRefused(FrameworkId id, string name)
     {
         lock (_lock)
@@ -102,7 +109,11 @@ internal sealed class ManualStart(IEnumerable<FrameworkId> earlier)
                 _refused.Add(id);
             }
 
-            _refusal.TrySetResult(SafeText.Of(name));
+            if (IsTested(name))
+            {
+                _refusal.TrySetResult(SafeText.Of(name));
+            }
+
             return true;
         }
     }

@@ -40,7 +40,8 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         };
     }
 
-    public static string AskForStart(string url) => $"start your framework now, at {url}";
+    public static string AskForStart(string? name, string url) =>
+        $"start {SafeText.Of(name ?? "your framework")} now, at {url}";
 
     /// <summary>What the user may have to do before the scenario continues; null for
     /// nothing.</summary>
@@ -51,7 +52,7 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
         if (Framework is null)
         {
             return supervisor.Process is null
-                ? AskForStart(url)
+                ? AskForStart(Scenario.Assumptions.Name, url)
                 : "it waits for the framework to subscribe";
         }
 

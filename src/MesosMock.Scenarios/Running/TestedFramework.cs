@@ -177,7 +177,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         _judge is null ? null : _simulator.FrameworkTable.Known.Find(_judge.Framework.Id);
 
     private IEnumerable<Framework> Clients => _simulator.FrameworkTable.Known
-        .Concat(_simulator.FrameworkTable.Completed).Where(known => !known.IsPhantom);
+        .Concat(_simulator.FrameworkTable.Completed).Where(known => known.HasSubscribed);
 
     private IEnumerable<ClusterTask> Running =>
         Record?.Tasks.Where(task => task.State == TaskState.Running) ?? [];

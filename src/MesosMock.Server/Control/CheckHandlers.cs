@@ -151,7 +151,7 @@ internal sealed class CheckHandlers(EndpointServices services)
 
     private static bool Matches(FrameworkView framework, string idOrName)
     {
-        if (framework.IsPhantom)
+        if (!framework.HasSubscribed)
         {
             return false;
         }

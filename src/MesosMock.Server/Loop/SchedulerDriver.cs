@@ -34,9 +34,9 @@ internal sealed class SchedulerDriver(
             }
         }
 
+        Watch.Played = host.Played;
         Watch.Update(view);
         Watch.Flags = _flags;
-        Watch.Played = host.Played;
         Watch.ListProcesses = ListProcesses;
         simulator.Observers.Probe = host.NewestProbe;
         simulator.Observers.RealTime.Starved += host.TakeStarvedTime();

@@ -16,6 +16,7 @@ internal static class SchedulerCopies
             LikelyCause = codec.TextOrNull(source?.LikelyCause),
             IsSuspended = codec.Flag(source?.IsSuspended),
             IsCauseRefusal = codec.Flag(source?.IsCauseRefusal),
+            Framework = codec.TextOrNull(source?.Framework),
         };
 
     public static FrameworkFlags CopyFlags(ViewCodec codec, FrameworkFlags? source) => new(
@@ -39,6 +40,7 @@ internal static class SchedulerCopies
             LacksMessageChange = codec.Flag(source?.LacksMessageChange),
             Misses = codec.List(source?.Misses, CopyMiss),
             Duration = codec.Number(source?.Duration),
+            Framework = codec.TextOrNull(source?.Framework),
         };
 
     public static ClusterOrigin CopyOrigin(ViewCodec codec, ClusterOrigin? source) => new(

@@ -106,6 +106,7 @@ internal static class StoryCopies
         codec.Flag(source?.IsAcknowledged))
     {
         WasAway = codec.Flag(source?.WasAway),
+        Framework = codec.TextOrNull(source?.Framework),
     };
 
     private static ManualStop CopyStop(ViewCodec codec, ManualStop? source) => new(

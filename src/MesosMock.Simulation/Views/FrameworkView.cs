@@ -22,6 +22,7 @@ public sealed partial class FrameworkView : HolderView
         DisconnectedAt = framework.IsConnected ? null : framework.DisconnectedAt;
         ExpiresAt = framework.FailoverTimer is { IsWaiting: true } timer ? timer.Due : null;
         IsPhantom = framework.IsPhantom;
+        IsCopied = framework.IsCopied;
         IsStarved = framework.IsStarved;
         OfferConstraints = framework.OfferConstraints;
         Roles = [.. framework.Roles.Select(
@@ -111,6 +112,14 @@ public sealed partial class FrameworkView : HolderView
 
     /// <summary>Tasks that ended; limited in number.</summary>
     public ViewList<TaskView> CompletedTasks { get; }
+
+    /// <inheritdoc cref="Framework.IsCopied"/>
+    internal bool IsCopied { get; }
+
+    /// <inheritdoc cref="Framework.HasSubscribed"/>
+    internal bool HasSubscribed => !IsPhantom && !IsCopied;
+
+    internal bool HadLeftBefore(Instant time) => UnregisteredAt < time || DisconnectedAt < time;
 }
 
 /// <summary>One role of one framework.</summary>

@@ -32,6 +32,9 @@ internal sealed record ScenarioText(string Text, string What, string RunLine)
 
     /// <summary>About how long the scenario takes until its last failure has come.</summary>
     public TimeSpan Duration { get; init; }
+
+    /// <inheritdoc cref="TestedChoice.StatedName"/>
+    public string? Framework { get; init; }
 }
 
 /// <summary>Says how long a replay or an export takes, if a user would not expect that.</summary>

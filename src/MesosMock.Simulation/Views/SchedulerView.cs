@@ -35,6 +35,10 @@ internal sealed record SchedulerView(string Command)
     /// </summary>
     public bool IsCauseRefusal { get; init; }
 
+    /// <summary>The name under which the process has first subscribed; null before, and from an
+    /// older mock. Only a snapshot sets it.</summary>
+    public string? Framework { get; init; }
+
     /// <summary>Whether the process stays stopped until somebody resumes or restarts it.</summary>
     public bool IsStopped => State is SchedulerState.Paused or SchedulerState.Killed;
 }
@@ -144,6 +148,9 @@ internal sealed record PlayedScenario(string Title, string Body)
 
     /// <inheritdoc cref="ScenarioText.Duration"/>
     public TimeSpan Duration { get; init; }
+
+    /// <inheritdoc cref="TestedChoice.StatedName"/>
+    public string? Framework { get; init; }
 
     public bool HasMade(long story) => story >= FirstEntry && story <= LastEntry;
 }

@@ -107,6 +107,7 @@ public sealed partial class FrameworkView
         LivingTasks = codec.Number(source?.LivingTasks);
         RunningTasks = codec.Number(source?.RunningTasks);
         OfferedAgainAt = codec.NumberOrNull(source?.OfferedAgainAt);
+        IsCopied = codec.Flag(source?.IsCopied);
     }
 }
 

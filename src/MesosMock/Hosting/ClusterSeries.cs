@@ -141,7 +141,8 @@ internal sealed class ClusterSeries(
                 live = new ReplayCluster(replay).Adapt(live);
             }
 
-            manual = isByHand ? new(options.Predecessor?.Origin.EarlierFrameworks ?? []) : null;
+            var earlier = options.Predecessor?.Origin.EarlierFrameworks ?? [];
+            manual = isByHand ? new(earlier, replay?.Framework) : null;
             options = options with
             {
                 Cluster = options.Cluster.With(live),

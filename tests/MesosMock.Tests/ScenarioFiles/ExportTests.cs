@@ -78,13 +78,17 @@ public sealed class ExportTests
     public void A_scenario_export_keeps_user_supplied_names_and_messages_unchanged(string text)
     {
         _world.Launch("t.1", text);
-        var other = _world.Cluster.Subscribe(text);
         _world.Act($"tasks force task(t.1) FAILED --message {ActionLexer.Quote(text)}");
         _world.Launch("t.2", text);
         _world.Act("tasks kill task(t.2)");
+        _world.Framework.Close();
+        _world.Cluster.Advance(1);
+        var other = _world.Cluster.Subscribe(text);
         _world.Act($"frameworks disconnect framework({other.Id.Value})");
 
-        var lines = LinesOf(Export()).Select(line => Parse(Template.Fill(line, _ => "?"))).ToList();
+        var lines = LinesOf(Export()).Where(line => line != Step.Restart)
+            .Select(line => Parse(Template.Fill(line, _ => "?")))
+            .ToList();
 
         Assert.Equal([text, text, text], lines.Select(line => line.Selectors[0].Names[0].Text));
         Assert.Equal(text, lines[0].Arguments.Text("message"));

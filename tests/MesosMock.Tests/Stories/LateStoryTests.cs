@@ -1,4 +1,3 @@
-using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
@@ -35,6 +34,20 @@ public sealed class LateStoryTests
         Assert.True(result.Verdict == Verdict.Pass, $"{result.Verdict}\n{scenario.Text}");
         Assert.True(result.Duration.TotalMinutes < needed, $"{result.Duration}\n{scenario.Text}");
         Assert.InRange((result.Duration - scenario.Duration).TotalSeconds, -60, 60);
+    }
+
+    [Fact]
+    public void A_passed_story_is_exported_without_the_random_failures_before_and_after_it()
+    {
+        var run = new HandRun();
+        run.Act(Ratio, 200);
+        AwaitCalm(run);
+        var story = run.Act(Failure, 200);
+
+        var text = run.Export(story.Sequence);
+
+        Assert.Contains(run.Stories[0].Hits, hit => hit.Time > story.Time);
+        Assert.Single(text.Split('\n'), line => line.Contains("do = "));
     }
 
     [Fact]

@@ -28,6 +28,24 @@ public sealed class ManualStartTests
     }
 
     [Fact]
+    public async Task Only_the_named_framework_ends_the_wait()
+    {
+        var start = new ManualStart([], tested: "shop");
+        List<string> advice = [];
+        var waiting = start.WaitAsync("URL", advice.Add, CancellationToken.None);
+        start.Admit();
+
+        var old = TestCluster.InfoOf("blog") with { Id = new(OldId) };
+        Assert.False(await start.AdmitAsync(old, isKnown: false));
+        Assert.True(await start.AdmitAsync(TestCluster.InfoOf("blog"), isKnown: false));
+        Assert.False(waiting.IsCompleted);
+        Assert.True(await start.AdmitAsync(TestCluster.InfoOf("shop"), isKnown: false));
+
+        await waiting.WaitAsync(Patience.Max);
+        Assert.Equal(["start shop now, at URL"], advice);
+    }
+
+    [Fact]
     public async Task An_id_of_an_earlier_cluster_is_refused_until_the_replay_is_over()
     {
         var advised = new TaskCompletionSource<string>();

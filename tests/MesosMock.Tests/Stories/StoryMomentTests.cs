@@ -9,6 +9,9 @@ public sealed class StoryMomentTests
 {
     private const string SlowStart = "[cluster.emulation.task_state]\ndelay_task_starting = '8s'";
 
+    private static StoryMoment MomentOf(int staging, int running) =>
+        new(staging, Starting: 0, running, IsAcknowledged: true) { Framework = "flawed" };
+
     private static readonly string[] Lines =
     [
         "master failover", "frameworks disconnect all",
@@ -43,7 +46,7 @@ public sealed class StoryMomentTests
 
         var story = run.Act(line, 5);
 
-        Assert.Equal(new StoryMoment(3, 0, 0, IsAcknowledged: true), story.Moment);
+        Assert.Equal(MomentOf(staging: 3, running: 0), story.Moment);
         var again = await ReplayAsync(run.Export(story.Sequence), design);
         Assert.Equal(0, again.Running);
         Assert.InRange(again.Staging, services == 0 && line.Contains('{') ? 1 : 3, 3);
@@ -59,7 +62,7 @@ public sealed class StoryMomentTests
 
         var story = run.Act(line, 5);
 
-        Assert.Equal(new StoryMoment(0, 0, 3, IsAcknowledged: true), story.Moment);
+        Assert.Equal(MomentOf(staging: 0, running: 3), story.Moment);
         Assert.Equal(story.Moment, await ReplayAsync(run.Export(story.Sequence), design));
     }
 
@@ -83,7 +86,7 @@ public sealed class StoryMomentTests
 
         var story = run.Act("master failover", 5);
 
-        Assert.Equal(new StoryMoment(3, 0, 3, IsAcknowledged: true), story.Moment);
+        Assert.Equal(MomentOf(staging: 3, running: 3), story.Moment);
         Assert.Contains("count(task(state=STAGING)) >= 2 ", run.Export(story.Sequence));
     }
 

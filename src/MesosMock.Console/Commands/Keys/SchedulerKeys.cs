@@ -29,6 +29,11 @@ internal static class SchedulerKeys
     /// <summary>A hint on what to do after a failure.</summary>
     public static ToneText HintAfterFailure(ConsoleContext context)
     {
+        if (context.View is { } view && ChooseTested(view) is { Remedy: { } remedy })
+        {
+            return ToneText.Of(Tone.Text, SafeText.Of($"To replay it, {remedy}"));
+        }
+
         if (!CanReplay(context))
         {
             return HintBeforeVerdict(context);
@@ -113,7 +118,8 @@ internal static class SchedulerKeys
     public static void PlayStory(ActionStory story, ConsoleContext context) => AskIfLong(
         story.Sequence, () => context.Act($"{SchedulerActions.Replay} {story.Sequence}"), context);
 
-    /// <summary>No scenario repeats the edit or the drop of one message.</summary>
+    /// <summary>No scenario repeats the edit or the drop of one message, or tests a second
+    /// framework.</summary>
     private static bool CanReplay(ConsoleContext context)
     {
         if (context.View is not { } view)
@@ -123,8 +129,12 @@ internal static class SchedulerKeys
 
         var chosen = StoryChoice.FindToReplay(view)?.Sequence;
         var played = view.Stories.Where(story => chosen is null || story.Sequence == chosen);
-        return !played.Any(story => story.NeedsMessageChange);
+        return !played.Any(story => story.NeedsMessageChange)
+            && ChooseTested(view).Untested is null;
     }
+
+    private static TestedChoice ChooseTested(ClusterView view) =>
+        TestedChoice.Of(view, StoryChoice.FindToReplay(view)?.Sequence);
 
     private static Action<string>? FindDebugger(ConsoleContext context) =>
         context.IsReadOnly ? null : context.Sources.TypeToDebugger;

@@ -54,14 +54,17 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
             return;
         }
 
-        Name ??= simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.Info.Name;
+        // After a replay's fresh start, another framework may be back before the process is.
+        Name ??= simulator.FrameworkTable.Known.Where(known => known.CanAnswer)
+            .Select(known => known.Info.Name)
+            .FirstOrDefault(name => name == (Played?.Framework ?? name));
     }
 
     /// <summary>The process as a snapshot has it. It stays the same object while it is unchanged,
     /// so that a remote console gets it only once.</summary>
     public SchedulerView? TakeSnapshot()
     {
-        var snapshot = View is null ? null : View with { Played = Played };
+        var snapshot = View is null ? null : View with { Played = Played, Framework = Name };
         _snapshot = snapshot == _snapshot ? _snapshot : snapshot;
         return _snapshot;
     }

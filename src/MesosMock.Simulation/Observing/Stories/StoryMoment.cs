@@ -13,11 +13,17 @@ internal sealed record StoryMoment(int Staging, int Starting, int Running, bool 
     /// <summary>Whether the framework was away, and no action had caused that.</summary>
     public bool WasAway { get; init; }
 
+    /// <summary>The framework's name; null from an older mock.</summary>
+    public string? Framework { get; init; }
+
     public bool HasStartingTasks => Staging + Starting > 0;
 
     public static StoryMoment Of(Framework framework, Simulator simulator) => new(
         framework.TaskCounts.Tracked(TaskState.Staging),
         framework.TaskCounts.Tracked(TaskState.Starting),
         framework.TaskCounts.Tracked(TaskState.Running),
-        IsAcknowledged: simulator.PendingStatuses.Count == 0);
+        IsAcknowledged: simulator.PendingStatuses.Count == 0)
+    {
+        Framework = framework.Info.Name,
+    };
 }
