@@ -118,12 +118,15 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     public bool IsPreparation(long action) => Stories is not [] && action < Stories.Min(StartOf);
 
     /// <summary>The time that the framework needed to recover from an action. One that had failed
-    /// no task has only shared the recovery from the chosen story, however late that came.
-    /// </summary>
+    /// no task has only shared the recovery from the chosen story, however late that came. Nor does
+    /// an earlier action wait for the later failures that have kept its story open.</summary>
     public TimeSpan FindRecovery(DoneAction action, ActionStory? story)
     {
-        var recovery = (action.Hit?.ReplacedAfter ?? story?.RecoveredAfter) ?? TimeSpan.Zero;
-        var isShared = IsPreparation(action.Entry.Sequence) && story is { Told: [] }
+        var isEarlier = IsPreparation(action.Entry.Sequence);
+        var ofOwnWork = isEarlier ? story?.TimeToRecover : null;
+        var recovery =
+            action.Hit?.ReplacedAfter ?? ofOwnWork ?? story?.RecoveredAfter ?? TimeSpan.Zero;
+        var isShared = isEarlier && story is { Told: [] }
             && action.Entry.Time + recovery >= Stories[0].FailedAt;
         return isShared ? TimeSpan.Zero : recovery;
     }
