@@ -227,6 +227,19 @@ public sealed class SeveralFrameworksTests
         Assert.Equal("blog was not subscribed, so it was not tested", Story.Summary);
     }
 
+    [Fact]
+    public void The_story_of_a_framework_that_was_stopped_amid_another_s_story_ends()
+    {
+        Act(FailBlog, 1);
+        _shop.Stop();
+        Wait(1);
+
+        Act(FailShop, 20);
+
+        Assert.Equal([Verdict.Pass, Verdict.Unclear], Verdicts());
+        Assert.NotNull(Story.EndedAt);
+    }
+
     [Theory]
     [InlineData(FailShop, Verdict.Pass)]
     [InlineData("agents gone agent:S1", Verdict.Fail)]

@@ -122,25 +122,19 @@ internal sealed class Judges(Simulator simulator)
     {
         foreach (var watched in _watched.FindAll(one => one.IsSpared && isHit(one.Judge)))
         {
-            var isTested = watched == _watched[0];
-            var isPresent = watched.Judge.Framework.CanAnswer;
             watched.IsSpared = false;
-            if (isTested)
+            if (watched == _watched[0])
             {
                 KeepFailedBaselineForWaits();
             }
 
-            if (isPresent && watched.Judge != Awaited.HealthyJudge)
-            {
-                Renew(watched, IsSmallEnoughForCensus);
-            }
-            else if (!isPresent && isTested)
-            {
-                watched.IsAway = true;
-            }
-            else if (!isPresent)
+            if (!watched.Judge.Framework.CanAnswer)
             {
                 _watched.Remove(watched);
+            }
+            else if (watched.Judge != Awaited.HealthyJudge)
+            {
+                Renew(watched, IsSmallEnoughForCensus);
             }
         }
     }
