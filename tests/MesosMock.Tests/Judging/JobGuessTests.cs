@@ -31,6 +31,19 @@ public sealed class JobGuessTests
         string end, string expected) =>
         Assert.Equal(expected, JudgeRepeat($"disconnect; launch a.2=a; {end}"));
 
+    [Theory]
+    [InlineData("b.1=b; wait 20; finish a.1; wait 40", "Weak")]
+    [InlineData("e.1=e; wait 20; launch b.1=b; finish a.1", "Fail")]
+    public void A_copy_beside_a_retry_may_be_speculative_if_its_job_was_slow_then(
+        string before, string expected)
+    {
+        var run = new ScriptedRun("kind = 'queue'").Play(
+            $"launch a.1=a c.1=c d.1=d {before}",
+            "fail c.1; launch c.2=c b.2=b; wait 20; finish b.2 b.1; wait 150");
+
+        Assert.Equal(expected, $"{run.Story.Verdict}");
+    }
+
     [Fact]
     public void A_copy_on_the_same_stream_may_be_speculative_without_a_winner() =>
         Assert.Equal("Weak", JudgeRepeat("launch a.2=a; kill a.2"));

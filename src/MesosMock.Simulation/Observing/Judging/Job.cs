@@ -186,6 +186,10 @@ internal sealed record JobRepeat(RepeatKind Kind, JobLaunch First, JobLaunch Sec
     /// subscribed.</summary>
     public bool PrecedesNewJobs { get; init; }
 
+    /// <summary>Whether the first run had taken as long as the last job before it, if there was
+    /// one. Later jobs say nothing: the slow run itself may be among them.</summary>
+    public bool IsOfSlowRun { get; init; }
+
     /// <inheritdoc cref="JobLaunch.IsAgentLost"/>
     public bool WasAgentLost { get; init; }
 

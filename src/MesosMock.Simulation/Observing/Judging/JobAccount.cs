@@ -358,6 +358,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         {
             JobsBefore = Count,
             PrecedesNewJobs = _isJustBack,
+            IsOfSlowRun = RunTime is not { } usual || launch.At - first.At >= usual,
             WasAgentLost = first.IsAgentLost,
         };
         job.HasProvokedCopy |= runs && !repeat.IsUnprovoked && job.Width == 1 && Count > 1;

@@ -173,8 +173,7 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
 
         // A speculative copy is made of a slow run, and the slower of the two is killed.
         var hasWinner = IsKilledAfter(first, second) || IsKilledAfter(second, first);
-        var isOfSlowRun = Account.RunTime is not { } usual || second.At - first.At >= usual;
-        var mayBeSpeculative = repeat.IsOnNewStream ? hasWinner : !areKept || isOfSlowRun;
+        var mayBeSpeculative = repeat.IsOnNewStream ? hasWinner : !areKept || repeat.IsOfSlowRun;
         return mayBeSpeculative || second.WasLost ? Verdict.Weak : Verdict.Fail;
 
         static bool IsKilledAfter(JobLaunch loser, JobLaunch winner) => loser.IsKillAsked
