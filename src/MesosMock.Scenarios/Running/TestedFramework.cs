@@ -257,10 +257,9 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     {
         // A scenario that has not waited for steady is judged like a story, by the present tasks.
         var isFirstFailure = line != Step.Work && !IsDisturbed && !Assumptions.KnowsEndOfFailure;
-        if (isFirstFailure && IsLearning
-            && _judge is { IsWorkStated: false } or { HasJobs: true, Design.Replicas: null })
+        if (isFirstFailure && IsLearning)
         {
-            _judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
+            _judge?.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
         }
 
         if (line == Step.Work || Step.IsStop(line))
