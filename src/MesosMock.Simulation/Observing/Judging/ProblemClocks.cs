@@ -12,6 +12,10 @@ internal sealed class ProblemClocks
 
     // The key is the oldest task of the work.
     private readonly LinkedDictionary<ClusterTask, Copies> _copies = new();
+
+    // The copies that a failure has ended, by their task that runs on. The framework may launch the
+    // other one again, and the time then adds up.
+    private readonly Dictionary<ClusterTask, Copies> _interrupted = [];
     private Dictionary<ClusterTask, TimeSpan> _missingSince = [];
     private List<Copies> _running = [];
     private TimeSpan? _surplusSince;
@@ -43,6 +47,7 @@ internal sealed class ProblemClocks
     {
         _longest = null;
         _unkilled = null;
+        _interrupted.Clear();
         HasUntestedCopy = false;
     }
 
@@ -73,13 +78,24 @@ internal sealed class ProblemClocks
             _copies.Remove(over.Tasks[0]);
         }
 
+        foreach (var ended in _interrupted.Keys.Where(task => !Steadiness.IsLive(task)).ToList())
+        {
+            _interrupted.Remove(ended);
+        }
+
         _couldKill = canKill;
         _running = groups.ConvertAll(tasks => FindOrBegin(tasks, now));
     }
 
     private Copies FindOrBegin(ClusterTask[] tasks, TimeSpan now)
     {
-        var copies = _copies.Find(tasks[0]) ?? new(tasks, now);
+        var earlier = tasks.Select(task => _interrupted.GetValueOrDefault(task))
+            .FirstOrDefault(one => one is not null);
+        var copies = _copies.Find(tasks[0]) ?? new(tasks, now)
+        {
+            Time = earlier?.Time ?? TimeSpan.Zero,
+            HasReturnedTask = earlier is not null || tasks.Any(NeedlessKills.HasComeBack),
+        };
         _copies.TryAdd(tasks[0], copies);
         return copies;
     }
@@ -103,6 +119,11 @@ internal sealed class ProblemClocks
             return;
         }
 
+        foreach (var survivor in copies.Tasks.Where(Steadiness.IsLive))
+        {
+            _interrupted[survivor] = copies;
+        }
+
         if (copies.Time < ReactionTime)
         {
             HasUntestedCopy = true;
@@ -120,7 +141,7 @@ internal sealed class ProblemClocks
     {
         /// <summary>Without a returned task, a rolling restart may have meant the overlap.
         /// </summary>
-        public bool HasReturnedTask { get; } = Tasks.Any(NeedlessKills.HasComeBack);
+        public bool HasReturnedTask { get; init; }
 
         /// <summary>How long the framework could have killed one.</summary>
         public TimeSpan Time { get; set; }

@@ -103,7 +103,8 @@ internal sealed class Recovery
         var decision = problem is null
             ? DecideSteady(poll, awaited)
             : DecideUnsteady(problem, poll, awaited);
-        if (poll.Weakness is { } weakness && decision.Judgement.Verdict == Verdict.Open)
+        if (poll.Weakness is { } weakness
+            && decision.Judgement.Verdict is Verdict.Open or Verdict.Unclear)
         {
             // The weakness is certain, even if further failures never leave the framework calm.
             var open = decision.Judgement with { Weakness = weakness };
