@@ -158,12 +158,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// <summary>The agent that has a task's persistent volume; null if the task may move.</summary>
     private static Agent? HomeOf(ClusterTask task)
     {
-        if (!task.Agent.IsPresent || task.Agent.IsReplaced)
-        {
-            return null;
-        }
-
-        return task.Resources.PersistentVolumes.IsEmpty ? null : task.Agent;
+        var home = task.Agent.Host.Agent;
+        return home.IsPresent && !task.Resources.PersistentVolumes.IsEmpty ? home : null;
     }
 
     private static ResourceQuantities SizeOf(ClusterTask task)
