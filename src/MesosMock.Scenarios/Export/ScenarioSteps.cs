@@ -135,6 +135,14 @@ internal sealed class ScenarioSteps(
         {
             var hasStatedLimit = condition == Steady && IsStated(FrameworkDesign.TimeoutKey);
             var usual = hasStatedLimit ? null : StartWithin;
+            if (condition == Steady && start is { HasNewNumber: true, Work.Running: var count })
+            {
+                yield return Comment("To fail another number of tasks, set [framework] replicas.");
+                yield return Table(
+                    ("wait", $"count(task(state=RUNNING)) >= {count}"),
+                    ("within", SlowStartLimit ?? StartWithin));
+            }
+
             yield return Table(("wait", condition), ("within", SlowStartLimit ?? usual));
         }
     }

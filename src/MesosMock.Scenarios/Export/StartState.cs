@@ -35,15 +35,18 @@ internal sealed class StartState
     /// <summary>Null if the scenario must learn the work, or the user has stated it.</summary>
     public SeenWork? Work { get; private set; }
 
-    /// <summary>Whether the framework had all its services, so that the scenario states their
-    /// number.</summary>
-    public bool IsExact { get; private set; }
+    /// <summary>Whether the framework had all its services.</summary>
+    public bool IsComplete { get; private set; }
+
+    /// <summary>Whether an app's number of tasks has changed, perhaps by design. A stated number
+    /// would turn that weak verdict into a failure, so the scenario learns it.</summary>
+    public bool HasNewNumber { get; private set; }
 
     /// <summary>Whether the scenario may wait for a steady framework before its first failure. Jobs
     /// may all be done by then.</summary>
     public bool AwaitsSteady => Work is null
         ? Expectation is not { IsOfJobs: true, MayFinish: true, IsHealthStated: false }
-        : IsExact;
+        : IsComplete;
 
     /// <summary>The real time that the framework needed to reach the state.</summary>
     public TimeSpan Time { get; private set; }
@@ -90,6 +93,9 @@ internal sealed class StartState
         return services - fresh;
     }
 
+    private static bool IsOfNewNumber(ActionStory story) =>
+        story.Judgement is { Weakness.IsOfNumber: true } or { Problem.AtWorst.IsOfNumber: true };
+
     private void ReadWork(List<ActionStory> stories, ActionStory main, SeenWork work)
     {
         // An earlier action during the framework's start says nothing about its work.
@@ -98,14 +104,16 @@ internal sealed class StartState
         var settled = works[..place].Where(earlier => !earlier.MayGrow).Append(work).ToList();
         var later = works[place..];
         var running = settled.Min(seen => seen.Running);
-        var isSame = settled.Concat(later)
-            .All(seen => !seen.MayGrow && seen.Services == work.Services);
-        var isComplete = running == work.Services || main.Hits is not [];
+        HasNewNumber = stories.Exists(IsOfNewNumber);
+        var isSame = HasNewNumber
+            ? !settled[0].MayGrow
+            : settled.Concat(later).All(seen => !seen.MayGrow && seen.Services == work.Services);
+        var hadAll = running == work.Services || main.Hits is not [];
 
         // Real tasks may yet finish, so their number is stated only where a surplus is the bug.
         var mayBeJobs = _view.Options.RunsTasks && main.Judgement?.Problem?.Damage != Damage.Twice;
-        IsExact = isSame && work.Services > 0 && isComplete && !mayBeJobs;
-        Work = work with { Running = running, MayGrow = !IsExact };
+        IsComplete = isSame && work.Services > 0 && (hadAll || HasNewNumber) && !mayBeJobs;
+        Work = work with { Running = running, MayGrow = !IsComplete || HasNewNumber };
         Time = work.StartTime;
     }
 

@@ -148,7 +148,10 @@ internal sealed class ClusterTask
     /// </summary>
     public Instant? OverAt { get; set; }
 
-    public bool IsKillAsked { get; set; }
+    /// <summary>When its framework first sent a KILL for it; null before.</summary>
+    public Instant? KillAskedAt { get; set; }
+
+    public bool IsKillAsked => KillAskedAt is not null;
 
     /// <summary>Whether a real task has finished, and nobody has told it to.</summary>
     public bool HasFinishedByItself { get; set; }

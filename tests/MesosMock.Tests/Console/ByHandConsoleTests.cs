@@ -141,7 +141,7 @@ public sealed class ByHandConsoleTests : IDisposable
     [Fact]
     public async Task A_failure_during_a_stop_by_hand_offers_its_replay()
     {
-        var console = new PlayedConsole(bug: Bug.ExpungesUnknownTasks);
+        var console = new PlayedConsole(bug: Bug.ExpungesUnknownTasks, agents: 4);
         console.Run.Runner.Stop(isPause: false);
         console.Run.Wait(1);
         console.Run.Act("agents remove agent({agent})", 1);

@@ -80,7 +80,7 @@ public sealed class DesignLimitTests
         Assert.Equal(word, await WordAsync(traits, CheckCatalogue.Baseline));
     }
 
-    [SampledTheory(1)]
+    [SampledTheory(1, WithBug = "slow")]
     [InlineData(60, 1, "pass")]
     [InlineData(5, 60, "slow")]
     [Trait(Tier.Name, Tier.Fast)]

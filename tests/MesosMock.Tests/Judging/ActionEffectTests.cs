@@ -7,7 +7,7 @@ public sealed class ActionEffectTests
     private const string Idle = "fault add kill.lost";
     private const string ShortLimit = "timeout = '20s'";
 
-    [SampledTheory(1)]
+    [SampledTheory(1, WithBug = "False")]
     [InlineData("", "agents restart task:api.2 --down 1s", true)]
     [InlineData("", "agents partition task:api.2 --detect 1m", true)]
     [InlineData("", "tasks force task:api.2 FAILED --after 1m", true)]
@@ -194,7 +194,7 @@ public sealed class ActionEffectTests
         var run = new ScriptedRun().Play("launch web.1 api.2; wait 12");
         run.Play("heal; kill api.2; wait 1; launch api.3; wait 12");
 
-        run.Play("disconnect; kill web.1; wait 1");
+        run.Play("disconnect; kill web.1; wait 1; launch web.4");
 
         Assert.Equal("Fail HealthyTaskKilled", run.Outcome);
     }

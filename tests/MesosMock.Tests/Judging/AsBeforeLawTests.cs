@@ -21,14 +21,14 @@ public sealed class AsBeforeLawTests
     [SampledTheory(1)]
     [MemberData(nameof(Designs))]
     [Trait(Tier.Name, Tier.Fast)]
-    public async Task One_more_replica_is_weak_in_all_ways_and_fails_the_export(Design design)
+    public async Task One_more_replica_is_weak_in_all_ways(Design design)
     {
         var verdicts = await JudgeAsync(Growing with { Design = design });
 
-        // An export states the number of services. A daemon finds no agent for a further task.
+        // A daemon finds no agent for a further task.
         var expected = design == Design.Daemon
             ? "Pass Pass Pass Pass Pass Pass"
-            : "Weak Fail Weak Weak Weak Weak";
+            : "Weak Weak Weak Weak Weak Weak";
         Assert.Equal(expected, verdicts);
     }
 
@@ -54,12 +54,13 @@ public sealed class AsBeforeLawTests
         {
             var end = run.Act(line, 45).End;
             Assert.StartsWith($"work grew from {before} to {before + 1} tasks", end);
-            Assert.EndsWith("set replicas", end);
+            Assert.EndsWith($"set healthy = \"count(task(state=RUNNING)) >= {before}\"", end);
         }
 
         var export = run.Export(run.Stories[^1].Sequence);
         var unchanged = await HandRun.PlayAsync(export, Growing);
-        Assert.Equal(ProblemKind.TooManyTasks, unchanged.Framework.Problem?.Kind);
+        Assert.Equal(Verdict.Weak, unchanged.Verdict);
+        Assert.Contains("--fail-on warning", export);
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, Bug.None)).Verdict);
     }
 
@@ -108,7 +109,8 @@ public sealed class AsBeforeLawTests
         $"{Nameless}; expect set replicas=3; agents add; launch web.4", "Fail WorkTwice")]
     [InlineData($"{Equal}; fail a; launch web@d web@e", "Weak AppGrown")]
     [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Pass")]
-    [InlineData($"{Nameless}; disconnect; launch web.4", "Fail HealthyTaskCopied")]
+    [InlineData($"{Nameless}; disconnect; launch web.4", "Weak AppGrown")]
+    [InlineData($"{Nameless}; disconnect; launch web.4 web.5 web.6", "Fail HealthyTaskCopied")]
     [InlineData(
         $"{Nameless}; expect set replicas=3; disconnect; launch web.4", "Fail HealthyTaskCopied")]
     [InlineData($"{Nameless}; disconnect; launch db.4 db.5", "Pass")]

@@ -258,7 +258,7 @@ public sealed class EveryFaultTests
             };
         }
 
-        if (fault is "operation.dropped")
+        if (fault is "operation.dropped" or "agent.gone-by-operator")
         {
             cluster = cluster with { Design = new() { Replicas = 3 } };
         }

@@ -104,6 +104,8 @@ public sealed class HealthCheckVerdictTests
 
         var story = run.Act(failure, 220);
 
-        Assert.Equal(recovers ? Verdict.Pass : Verdict.Fail, story.Verdict);
+        // The framework's short filters earn a warning of the linter in so long a failure.
+        Assert.Contains(recovers ? "recovered" : "still missing", story.End);
+        Assert.Equal(recovers, story.Judgement is { HasRecovered: true, Weakness: null });
     }
 }

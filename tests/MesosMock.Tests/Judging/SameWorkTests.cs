@@ -19,7 +19,7 @@ public sealed class SameWorkTests
     }
 
     [Theory]
-    [InlineData("agents add; launch db.3; kill db.3", "Open WorkMissing")]
+    [InlineData("agents add; launch db.3; kill db.3", "Open FewerAfterKills")]
     [InlineData("agents restart task:web.1 --down 5s; launch db.3; kill db.3", "Pass")]
     [InlineData("fault add kill.lost; kill web.1; launch db.3; heal; kill web.1", "Pass")]
     public void A_further_task_joins_the_baseline_unless_it_may_be_a_replacement(

@@ -75,7 +75,7 @@ public sealed class ServiceGuessTests
         Assert.Equal(isExcused, run.Line.Doubt is not null);
     }
 
-    [SampledTheory(1)]
+    [SampledTheory(1, WithBug = "320")]
     [InlineData(60, true)]
     [InlineData(320, false)]
     [Trait(Tier.Name, Tier.Fast)]

@@ -18,7 +18,7 @@ public sealed class SteadyWaitTests
     public void A_steady_wait_holds_only_after_a_failure_was_detected_and_repaired(
         Bug bug, bool waitsBefore, string unmet)
     {
-        var run = new HandRun(bug);
+        var run = new HandRun(new FrameworkTraits(bug), agents: 4);
         Assert.Equal("", waitsBefore ? Wait(run, 6) : "");
         run.Act(Kill, 0);
 

@@ -22,7 +22,7 @@ public sealed class UpgradeGuessTests
         AssertOutcome(expected, $"launch web.1 web.2; wait {pause}; launch web.3=v2", "disconnect");
 
     [Theory]
-    [InlineData(2, "Fail WorkMissing")]
+    [InlineData(2, "Weak FewerAfterKills")]
     [InlineData(20, "Pass")]
     public void A_second_task_right_after_the_first_is_an_instance_that_does_not_replace_it(
         int pause, string expected) => AssertOutcome(
@@ -32,7 +32,7 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData("kill web.2", "Pass")]
-    [InlineData("fail web.2", "Fail WorkMissing")]
+    [InlineData("fail web.2", "Weak FewerAfterUpgrade")]
     public void An_upgrade_is_not_complete_if_its_old_tasks_have_only_failed(
         string end, string expected) => AssertOutcome(
         expected,
@@ -41,7 +41,7 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData("", "Pass")]
-    [InlineData("kill web.4", "Fail WorkMissing")]
+    [InlineData("kill web.4", "Weak FewerAfterKills")]
     public void An_upgrade_that_was_over_before_the_failure_does_not_restore_its_old_number(
         string harm, string expected) => AssertOutcome(
         expected,
@@ -50,7 +50,7 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData(20, "Pass")]
-    [InlineData(2, "Fail WorkMissing")]
+    [InlineData(2, "Weak FewerAfterKills")]
     [Trait(Tier.Name, Tier.Fast)]
     public void An_upgrade_need_not_replace_a_task_that_was_scaled_down_long_before(
         int pause, string expected) => AssertOutcome(
@@ -75,8 +75,8 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData("launch db.6", "Weak FewerAfterKills")]
-    [InlineData("launch db.6 db.7", "Fail WorkMissing")]
-    [InlineData("launch db.6; fault add task.stuck-staging; launch web-7", "Unclear WorkMissing")]
+    [InlineData("launch db.6 db.7", "Fail WorkTwice")]
+    [InlineData("launch db.6; fault add task.stuck-staging; launch web-7", "Unclear TaskStarting")]
     public void A_rolling_restart_explains_fewer_tasks_only_if_nothing_else_is_amiss(
         string next, string expected)
     {
@@ -89,7 +89,7 @@ public sealed class UpgradeGuessTests
     }
 
     [Fact]
-    public void A_task_that_a_wait_has_seen_steady_is_no_extra_one_of_a_rolling_restart()
+    public void A_kill_of_a_task_that_a_wait_has_seen_steady_does_not_pass()
     {
         var steady = new SteadyQuestion { Timeout = TimeSpan.FromSeconds(20) };
         var run = new ScriptedRun().Play("launch db.1 web.2 web.3; wait 20; launch web.4");
@@ -97,8 +97,24 @@ public sealed class UpgradeGuessTests
 
         run.Play("fail db.1; kill web.2; wait 1; launch db.5");
 
-        Assert.Equal(Verdict.Fail, run.Hand.Ask(steady).Verdict);
+        Assert.Equal(ProblemKind.FewerAfterKills, run.Hand.Ask(steady).Weakness?.Kind);
     }
+
+    [Theory]
+    [InlineData("launch web.4=v2", "Pass")]
+    [InlineData("", "Fail WorkMissing")]
+    public void An_upgrade_may_kill_a_task_that_came_back_long_before(
+        string launch, string expected) => AssertOutcome(
+        expected,
+        "launch web.1 web.2; wait 20; agents partition all --detect 1s --return-after 6s; "
+            + "wait 200; launch web.3=v2",
+        $"fail web.1; kill web.2; wait 1; {launch}");
+
+    [Fact]
+    public void The_new_tasks_of_an_upgrade_across_a_disconnect_are_no_copies() => AssertOutcome(
+        "Pass",
+        "launch web.1 web.2; wait 20; launch web.3=v2",
+        "disconnect; kill web.1; launch web.4=v2; kill web.2");
 
     private static void AssertOutcome(string expected, string before, string failure)
     {

@@ -49,9 +49,10 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(1, "replaces_healthy_tasks = true", "Pass")]
-    [InlineData(1, "", "Fail")]
+    [InlineData(1, "", "Weak")]
     [InlineData(0, "replaces_healthy_tasks = true", "Pass")]
-    [InlineData(0, "", "Fail")]
+    [InlineData(0, "", "Weak")]
+    [InlineData(1, "replaces_healthy_tasks = false", "Fail")]
     public void An_upgrade_that_begins_right_after_a_failover_needs_a_statement(
         int extra, string statement, string expected)
     {
@@ -59,8 +60,8 @@ public sealed class UpgradeTests
 
         var story = Act(run, "master failover --gap 2s");
 
-        var namesKey = story.Steps.Any(step => step.Text.Contains("replaces_healthy_tasks"));
-        Assert.Equal((expected, expected == "Fail"), ($"{story.Verdict}", namesKey));
+        var namesKey = story.End.Contains("set replaces_healthy_tasks");
+        Assert.Equal((expected, expected == "Weak"), ($"{story.Verdict}", namesKey));
     }
 
     [Theory]
@@ -68,7 +69,7 @@ public sealed class UpgradeTests
     [InlineData(RollingBug.None, 1, "Pass recovered.*1 of 1 running")]
     [InlineData(RollingBug.None, 12, "Pass recovered.*12 of 12 running")]
     [InlineData(RollingBug.StopsLaunchingAtFailure, 3, "Fail .*missing")]
-    [InlineData(RollingBug.WantsOneLessAtFailure, 3, "Fail .*missing")]
+    [InlineData(RollingBug.WantsOneLessAtFailure, 3, "Weak .*shrank from 4 to 2")]
     public void The_extra_task_is_not_missing_once_the_upgrade_is_complete(
         RollingBug bug, int replicas, string expected)
     {
@@ -83,7 +84,7 @@ public sealed class UpgradeTests
     [InlineData(RollingBug.None, "", "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, "replicas = 3", "Pass recovered")]
     [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Weak .*upgrade.*set replicas")]
-    [InlineData(RollingBug.WaitsForKillOfUnreachable, "replicas = 3", "Fail .*runs twice")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "replicas = 3", "Fail .*4 tasks running")]
     public void An_upgrade_that_hangs_after_an_early_failure_does_not_pass(
         RollingBug bug, string statement, string expected)
     {
@@ -95,12 +96,13 @@ public sealed class UpgradeTests
     }
 
     [Theory]
-    [InlineData("nothing", RollingBug.None, "", "Weak .*set replicas")]
-    [InlineData("port", RollingBug.None, "", "Weak .*set replicas")]
+    [InlineData("nothing", RollingBug.None, "", "Weak .*shrank from 4 to 3")]
+    [InlineData("port", RollingBug.None, "", "Weak .*shrank from 4 to 3")]
     [InlineData("nothing", RollingBug.None, "replicas = 3", "Pass")]
     [InlineData("nothing", RollingBug.StopsLaunchingAtFailure, "", "Fail")]
-    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "", "Fail")]
-    public void A_rolling_restart_without_versions_asks_for_the_replicas(
+    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "", "Weak .*shrank from 4 to 2")]
+    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "replicas = 3", "Fail")]
+    public void A_rolling_restart_without_versions_is_weak_unless_the_replicas_are_stated(
         string marking, RollingBug bug, string statement, string expected)
     {
         var run = new RollingDesign(bug, 20) { Marking = marking }.Start(23, statement);
@@ -112,7 +114,7 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(RollingBug.None, "Pass")]
-    [InlineData(RollingBug.WantsOneLessAtFailure, "Fail")]
+    [InlineData(RollingBug.WantsOneLessAtFailure, "Weak")]
     public void An_upgrade_that_has_added_a_replica_must_keep_it(RollingBug bug, string expected)
     {
         var run = new RollingDesign(bug, 20) { Growth = 1 }.Start(44);
@@ -164,7 +166,7 @@ public sealed class UpgradeTests
     [InlineData(RollingBug.None, 2, "Pass")]
     [InlineData(RollingBug.None, 5, "Pass")]
     [InlineData(RollingBug.KillsOldestAtFailure, 2, "Fail")]
-    [InlineData(RollingBug.KillsOldestAtFailure, 5, "Fail")]
+    [InlineData(RollingBug.KillsOldestAtFailure, 5, "Weak")]
     public void A_command_that_differs_at_each_launch_is_no_upgrade(
         RollingBug bug, int replicas, string expected)
     {

@@ -110,7 +110,7 @@ public sealed class AnyNamingTests
     public async Task An_agent_is_found_by_its_task_when_the_framework_places_it_elsewhere()
     {
         var traits = new FrameworkTraits { ForgottenWork = "work-0" };
-        var run = new HandRun(traits);
+        var run = new HandRun(traits, agents: 4);
         run.Act("agents kill agent:{agent} --detect 1s", 20);
 
         var text = run.ExportFailed();

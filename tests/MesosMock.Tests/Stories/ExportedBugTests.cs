@@ -38,7 +38,7 @@ public sealed class ExportedBugTests
     public async Task An_exported_scenario_fails_a_buggy_framework_and_passes_a_correct_one(
         Bug bug, string lines, string seen)
     {
-        var run = new HandRun(bug);
+        var run = new HandRun(new FrameworkTraits(bug), agents: 4);
         foreach (var parts in lines.Split(';').Select(line => line.Split('@')))
         {
             run.Act(parts[0], double.Parse(parts[1]));

@@ -104,7 +104,7 @@ public sealed class RepairTests
     [Fact]
     public void A_repair_after_a_failed_story_still_tells_programs_of_the_recovery()
     {
-        var run = Play(Bug.WaitsForUnreachable, $"{Cut}@600;agents heal agent(S0)@30");
+        var run = Play(Bug.WaitsForUnreachable, $"{Cut}@600;agents heal agent(S0)@30", agents: 4);
 
         Assert.Equal([Verdict.Fail, Verdict.Pass], run.Stories.Select(story => story.Verdict));
         Assert.Single(run.Cluster.View.StoriesByLastAction);
@@ -130,9 +130,10 @@ public sealed class RepairTests
 
     /// <param name="bug">The framework's bug.</param>
     /// <param name="lines">Actions, each with <c>@</c> and the seconds that then pass.</param>
-    internal static HandRun Play(Bug bug, string lines)
+    /// <param name="agents">The cluster's size.</param>
+    internal static HandRun Play(Bug bug, string lines, int agents = 3)
     {
-        var run = new HandRun(bug);
+        var run = new HandRun(new FrameworkTraits(bug), agents);
         foreach (var parts in lines.Split(';').Select(line => line.Split('@')))
         {
             run.Act(parts[0], double.Parse(parts[1]));

@@ -110,7 +110,7 @@ public sealed class StoryMomentTests
     public void The_export_of_one_failure_has_only_the_action_between_two_waits(
         string line, string keys)
     {
-        var run = new HandRun(new FrameworkTraits { ForgottenWork = "work-1" });
+        var run = new HandRun(new FrameworkTraits { ForgottenWork = "work-1" }, agents: 4);
         run.Act(line, 130);
 
         var steps = run.ExportFailed().Split('\n').Where(text => text.StartsWith("  {"));

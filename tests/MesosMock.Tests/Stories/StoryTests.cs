@@ -151,7 +151,7 @@ public sealed class StoryTests
               { after = "70s", expect = "steady", within = "1s" },
             ]
             [cluster.mesos]
-            agent_count = 3
+            agent_count = 4
             """;
         foreach (var bug in Enum.GetValues<Bug>().Except([Bug.NeverAcknowledges]))
         {

@@ -13,7 +13,7 @@ internal static class TaskCalls
         {
             if (framework.UnreachableTasks.TryGet(call.TaskId, out var unreachable))
             {
-                unreachable.IsKillAsked = true;
+                unreachable.KillAskedAt ??= simulator.Now;
             }
 
             simulator.Warn(
@@ -24,7 +24,7 @@ internal static class TaskCalls
             return;
         }
 
-        task.IsKillAsked = true;
+        task.KillAskedAt ??= simulator.Now;
         framework.Succession.OnOver(
             task, task.KeepsRunning(simulator), needsReplacement: !task.State.IsTerminal());
         if (call.AgentId is { } agentId && agentId != task.Agent.Id)

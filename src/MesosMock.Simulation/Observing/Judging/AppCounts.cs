@@ -10,6 +10,9 @@ internal sealed class AppCounts
 
     public bool HasNewApp => _newApps.Count > 0;
 
+    /// <summary>An app's name for people: <c>web</c> for <c>web-*</c>.</summary>
+    public static string TitleOf(string app) => app.Trim('*', '-', '_', '.', ' ');
+
     /// <summary>How many tasks run for new apps, and in the place of no other task.</summary>
     public static int CountDeployed(List<ClusterTask> before, List<ClusterTask> present)
     {
@@ -37,7 +40,7 @@ internal sealed class AppCounts
                 {
                     Found = app.Count(),
                     Expected = countBefore,
-                    Detail = app.Key.Trim('*', '-', '_', '.', ' '),
+                    Detail = TitleOf(app.Key),
                     Guess = Guess.SameTasks,
                 };
             }

@@ -160,14 +160,20 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
 
         var others = AreStoriesOpen ? judges.OfHit.Where(IsOfOtherFramework) : [];
-        var ofOthers = others.Select(other => Recovery.Decide(other.History, question));
-        if (ofOthers.FirstOrDefault(other => other.SoFar is null) is { } unsteady)
+        var ofOthers = others.Select(other => Recovery.Decide(other.History, question)).ToList();
+        if (ofOthers.Find(other => other.SoFar is null) is { } unsteady)
         {
             return unsteady;
         }
 
-        return own.Judgement.Verdict == Verdict.Pass && judges.BystanderVerdict is { } weak
-            ? own with { Judgement = Verdicts.Weaken(own.Judgement, weak.Weakness) }
+        // A repair makes a judge forget what its framework has done, but not the story.
+        var ofStories = question.FailuresAfter is { } after
+            ? simulator.Observers.Failures.FindWeakness(after)
+            : null;
+        var weak = ofOthers.Select(other => other.SoFar).Prepend(judges.BystanderVerdict)
+            .FirstOrDefault(other => other is { Verdict: Verdict.Weak });
+        return own.Judgement.Verdict == Verdict.Pass && (weak is not null || ofStories is not null)
+            ? own with { Judgement = Verdicts.Weaken(own.Judgement, ofStories ?? weak?.Weakness) }
             : own;
     }
 
@@ -187,7 +193,6 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         if (judge.Problem is not { } problem)
         {
             _isDisturbed = false;
-            judge.Steady?.MayGrow &= !isStable;
         }
         else if (AreStoriesOpen || problem.Damage == Damage.Dead || judge.HasMetFailure)
         {
@@ -196,8 +201,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             _isDisturbed = true;
         }
 
-        // An app that has grown at a failure stays weak until the next action.
-        if (HasNewWorkload() && isStable && judge.Steady is { HasGrownAtFailure: false })
+        // An app that has changed its number at a failure stays weak until the next action.
+        if (HasNewWorkload() && isStable && judge.Steady is { HasChangedAtFailure: false })
         {
             var tasks = Counts.Of(judge.LearnBaseline().Replicas, "task");
             judge.Evidence.Notes = [$"that it meant to change its workload to {tasks}"];
@@ -206,7 +211,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     private bool HasNewWorkload() => !_isDisturbed && !AreStoriesOpen
         && (Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 }
-            || Judge?.Steady is { Growth: not null });
+            || Judge?.Steady is { NewNumber: not null });
 
     /// <summary>Whether the next failure needs a new baseline, although no wait does.</summary>
     private bool HasOutdatedBaseline() => !_isDisturbed && !AreStoriesOpen
@@ -217,9 +222,9 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     private void ChooseFramework()
     {
         // Jobs need no learning, and only the judge of the stories knows which of them were hit.
-        // Nor would a new judge know that an app has grown.
+        // Nor would a new judge know that an app has another number of tasks.
         var ofStories = AreStoriesOpen ? judges.All.FirstOrDefault() : null;
-        if (ofStories is { HasJobs: true, Steady.Replicas: 0 } or { Steady.Growth: not null })
+        if (ofStories is { HasJobs: true, Steady.Replicas: 0 } or { Steady.NewNumber: not null })
         {
             KeepBaselineOf(ofStories);
         }

@@ -181,7 +181,7 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="Judge.Suspicion"/>
     public Problem? Suspicion { get; init; }
 
-    /// <inheritdoc cref="JobJudge.PatienceLeft"/>
+    /// <inheritdoc cref="Judge.PatienceLeft"/>
     public TimeSpan PatienceLeft { get; init; }
 
     /// <inheritdoc cref="JobJudge.IsWatching"/>

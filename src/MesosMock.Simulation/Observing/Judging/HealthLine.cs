@@ -94,7 +94,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         }
 
         // The line goes on showing an unhealthy task, and so sees when that really recovers.
-        if (judgement.HasRecovered && judge is { Suspicion: not null, Unhealthy: null })
+        var isAccepted = judge is { Suspicion: not null, Unhealthy: null }
+            or { Steady.Fewer.Daemon: not null };
+        if (judgement.HasRecovered && isAccepted)
         {
             _trouble?.GiveUp();
         }

@@ -94,7 +94,7 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
             Weakness = judge.Weakness,
             LongCopy = judge.Clocks.FindCopyOver(Limits.TimeForPass(judge.Design)),
             Suspicion = judge.Suspicion,
-            PatienceLeft = judge.Jobs.PatienceLeft,
+            PatienceLeft = judge.PatienceLeft,
             WatchesJobs = judge.Jobs.IsWatching,
             LacksExitCode = judge.Jobs.LacksExitCode,
             HasEnded = judge.HasEnded,

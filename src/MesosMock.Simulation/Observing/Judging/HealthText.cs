@@ -202,7 +202,8 @@ internal static class HealthText
             ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} unhealthy",
             ProblemKind.TaskUnhealthy => $"{problem.Found:N0} tasks unhealthy",
             ProblemKind.UpgradeUnfinished => "upgrading",
-            ProblemKind.FewerAfterKills => $"{problem.Lack:N0} fewer",
+            ProblemKind.FewerAfterKills or ProblemKind.FewerAfterUpgrade =>
+                $"{problem.Lack:N0} fewer",
             ProblemKind.TaskStarting or ProblemKind.TaskChanging => $"{tasks} {state}",
             _ => problem.Text,
         };

@@ -73,16 +73,20 @@ internal sealed class HealthyTasks(Simulator simulator)
         _harm = null;
     }
 
+    /// <param name="presence">The framework.</param>
+    /// <param name="tasks">Its tasks.</param>
+    /// <param name="baseline">Their comparison with its steady work; null for none.</param>
     /// <returns>The harm that the framework has done since it was steady; null for none. Harm that
     /// is not final may be its design, and only makes the verdict weak.</returns>
-    public Problem? Poll(Presence presence, TaskSurvey tasks, IReadOnlyList<string> copies)
+    public Problem? Poll(Presence presence, TaskSurvey tasks, WorkComparison? baseline)
     {
-        if (_harm is not null || _mayReplaceTasks)
+        if (_harm is { IsFinal: true } || _mayReplaceTasks)
         {
             return _harm;
         }
 
         var framework = presence.Framework;
+        var copies = baseline?.PossibleCopies ?? [];
         var hasLostStream = presence.Stream != _stream || !presence.IsListening();
         var hasDuplicate = simulator.Faults.Rules.Any(HasDuplicatedUpdate);
         _isInterrupted |= hasLostStream || hasDuplicate;
@@ -105,7 +109,9 @@ internal sealed class HealthyTasks(Simulator simulator)
         var harm = _hasReasonToKill || _mayHaveOldCopy
             ? DescribeNeedless(presence, needless, FindUnexplained(copies, framework))
             : FindHarmOfInterruption(presence, copies);
-        _harm = (Design.ReplacesHealthyTasks ?? KillsByDesign) || Tasks is [] ? null : harm;
+        harm = baseline is null ? harm : WeighDesign(harm, tasks, baseline);
+        var isAllowed = (Design.ReplacesHealthyTasks ?? KillsByDesign) || Tasks is [];
+        _harm = isAllowed ? null : harm ?? _harm;
         return _harm;
     }
 
@@ -116,6 +122,29 @@ internal sealed class HealthyTasks(Simulator simulator)
     {
         _wasUnhealthyAfterKill |= workProblem is { IsOfStatedHealth: true };
         return _wasUnhealthyAfterKill && framework.Launches != _launchesWhenSteady;
+    }
+
+    /// <summary>A new version, or a pool that is scaled, may follow a broken stream by chance. A
+    /// framework that has forgotten its tasks kills all of them, or launches the same ones again.
+    /// </summary>
+    private Problem? WeighDesign(Problem? harm, TaskSurvey tasks, WorkComparison baseline)
+    {
+        var mayBeDesign = !baseline.IsProven && Design.ReplacesHealthyTasks is null;
+        if (_isInterrupted && baseline.Upgrades.FindBegunAfter(_steadyAt) is { } upgraded)
+        {
+            return new(ProblemKind.UpgradeBegun, upgraded.Framework.Info.Name)
+            {
+                Detail = AppCounts.TitleOf(WorkLikeness.AppOf(upgraded)),
+                IsFinal = !mayBeDesign,
+                Guess = Design.ReplacesHealthyTasks is null ? Guess.KeepsHealthyTasks : Guess.None,
+            };
+        }
+
+        var isScaling = harm is { Kind: ProblemKind.HealthyTaskKilled }
+            ? baseline.Fewer.Shrinkage is not null
+            : baseline is { MayScale: true, Copies: [] }
+                && tasks.Services.Count < 2 * baseline.Replicas;
+        return harm is not null && mayBeDesign && isScaling ? harm with { IsFinal = false } : harm;
     }
 
     /// <summary>A <c>web</c> that came back long ago explains no copy of <c>api</c>.</summary>

@@ -14,6 +14,10 @@ internal interface IInjectedFailures
     /// <summary>How often a failure has taken a later step, such as an agent's return. Read
     /// <see cref="State"/> first.</summary>
     long Steps { get; }
+
+    /// <summary>What a framework has done in a failure after a journal entry that no time limit
+    /// excuses, and that makes its story weak; null for nothing.</summary>
+    Problem? FindWeakness(long after);
 }
 
 /// <summary>How far the injected failures have got. A failure is named by the journal entry of its

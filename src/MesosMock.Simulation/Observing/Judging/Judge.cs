@@ -22,13 +22,11 @@ internal sealed class Judge
     private Problem? _workProblem;
     private TaskSurvey _tasks;
     private HealthyTasks _healthy;
+    private KeptWeakness _kept = new();
 
     // Replaces _healthy if the action that is about to run has an effect. After an idle heal, a
     // kill must still count as the answer to the stream that broke just before.
     private HealthyTasks? _healthyForAction;
-
-    // It outlasts the recovery, since a test may ask for the verdict much later.
-    private Problem? _needlessKill;
 
     // What the baseline's count of services rests on. If that changes, as with "expect set
     // kind=queue" or when a supposed service finishes, the services are counted again.
@@ -39,6 +37,9 @@ internal sealed class Judge
     // How often an upgrade may still restart the time limit. Endless upgrades must get a verdict.
     private int _upgradeStepsLeft;
     private Instant _actionAt;
+
+    // A number of services that the framework may want to reach again.
+    private int _earlierReplicas;
 
     // The framework's live jobs when its stream ended.
     private List<ClusterTask> _liveJobs = [];
@@ -121,7 +122,12 @@ internal sealed class Judge
         HasStatedHealth || HasEnded || Steady is null ? null : Unhealthy ?? Steady.Suspicion;
 
     /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness => Jobs.Weakness ?? _needlessKill ?? Clocks.UnkilledCopy;
+    public Problem? Weakness =>
+        Jobs.Weakness ?? _kept.Find(HasStatedHealth ? null : Steady) ?? Clocks.UnkilledCopy;
+
+    /// <summary>The time until a problem that is weak at worst gets that verdict.</summary>
+    public TimeSpan PatienceLeft =>
+        (Steady?.Fewer.PossibleDaemon is null ? null : Steady.Fewer.TimeLeft) ?? Jobs.PatienceLeft;
 
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
@@ -176,7 +182,7 @@ internal sealed class Judge
     public void Expect(JudgeSettings expected, bool learnsAnew)
     {
         Expected = expected;
-        _needlessKill = null;
+        _kept = new();
         Clocks.ForgetEnded();
         UpdateExpectation();
         Jobs.BeginTest(ExpectsWholeJob);
@@ -211,7 +217,7 @@ internal sealed class Judge
         _upgradeStepsLeft = (Steady?.Replicas ?? 0) + 1;
         if (!Expected.IsOneTest)
         {
-            _needlessKill = null;
+            _kept = new();
         }
 
         // Amid a recovery the earlier stories go on, and need their record.
@@ -262,8 +268,8 @@ internal sealed class Judge
 
         UpdateJobs(Refresh(HostFacts.Unknown), HostFacts.Unknown);
         _answers.Learn();
-        _healthy.Poll(_presence, _tasks, copies: []);
-        _needlessKill = null;
+        _healthy.Poll(_presence, _tasks, baseline: null);
+        _kept = new();
         var before = Steady;
         var steady = before is not null && _simulator.Observers.Failures.IsFollowing
             ? SetBaselineAmidStory(learnsWork)
@@ -275,18 +281,18 @@ internal sealed class Judge
             steady.DiscountKeptCopies(earlier);
         }
 
-        // A recent launch that has answered a failure is no sign of scaling up.
+        _earlierReplicas = earlierReplicas;
+
+        // A recent launch that has answered a failure is no sign of scaling up. Nor is the young
+        // age that a framework has at a new master.
         var isComplete = earlier is { MayGrow: false, HasNewApp: false }
-            && (steady.Replicas <= earlier.Replicas || earlier.HasGrownAtFailure);
+            && (steady.Replicas <= earlier.Replicas || earlier.HasChangedAtFailure);
         var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
         if (!IsWorkStated)
         {
-            steady.IsAssumed = true;
             steady.MayGrow = steady.Replicas == 0
                 || steady.Replicas < earlierReplicas
-                || realAge < Steadiness.LearningTime
-                || (!isComplete && _tasks.HasRecentLaunch())
-                || LacksOffersFor(_tasks.Services[0]);
+                || (!isComplete && (realAge < Steadiness.LearningTime || MayBeStarting()));
         }
 
         _calls.EstimateUsual(Framework.Metrics.AllCalls, realAge, steady.Replicas);
@@ -398,8 +404,10 @@ internal sealed class Judge
         _health.OnChange();
     }
 
-    private bool LacksOffersFor(ClusterTask task) =>
-        new Obstacles(Framework, _simulator).FindLackOfOffers([task]) is not null;
+    /// <summary>Whether more services may follow, or wait for an offer.</summary>
+    private bool MayBeStarting() => _tasks.Services is not [var task, ..]
+        || _tasks.HasRecentLaunch()
+        || new Obstacles(Framework, _simulator).FindLackOfOffers([task]) is not null;
 
     /// <summary>Updates what is known of the framework's stream, tasks and calls.</summary>
     /// <returns>Why the framework is absent; null if it is present.</returns>
@@ -501,15 +509,17 @@ internal sealed class Judge
 
         workload.TakesCensus = TakesCensus;
         workload.Baseline.ForbidsMore = Expected.CountsServices;
+        workload.Baseline.IsProven = Expected.Replicas is not null;
+        workload.Baseline.ReplacesUnreachable = Design.UnreachableWait is not null;
         FollowUpgrades(workload.Baseline);
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
         var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
         _workProblem = workProblem;
-        workload.Baseline.NoteGrowth(isAmidFailure: _recorder.IsInFailure || HasResubscribed);
+        FollowNumbers(workload.Baseline);
         var harm = TrackHarm(workload.Baseline, workProblem);
         if (harm is { IsFinal: false })
         {
-            _needlessKill = harm;
+            _kept.OnNeedlessKill(harm);
             harm = null;
         }
 
@@ -535,6 +545,12 @@ internal sealed class Judge
             return problem;
         }
 
+        if (workload.Baseline.MayGrow && workload.Baseline.Replicas >= _earlierReplicas
+            && UnchangedFor >= Steadiness.LearningTime && !MayBeStarting())
+        {
+            workload.Baseline.MayGrow = false;
+        }
+
         // The further tasks of an app may yet turn out to be jobs, whose ends a test must await.
         if (workload.Baseline.Growth is null)
         {
@@ -550,6 +566,16 @@ internal sealed class Judge
             ?? FindRecentChange(Design.CalmTime)
             ?? silence
             ?? _calls.FindFlood(Name);
+    }
+
+    private void FollowNumbers(WorkComparison baseline)
+    {
+        var passed = Doubt is { IsOfRatio: true } ? _recorder.Ran : _recorder.Unhindered;
+        var isTimed = !_simulator.Observers.TimeLimits.AreOff;
+        baseline.PassTime(isTimed ? passed : TimeSpan.Zero, Limits.TimeForPass(Design));
+        baseline.NoteChange(isAmidFailure: _recorder.IsInFailure || HasResubscribed
+            || _simulator.Observers.Failures.IsFollowing);
+        _kept.Follow(baseline);
     }
 
     /// <summary>An upgrade kills healthy tasks on purpose, and takes time for each of them.
@@ -596,7 +622,7 @@ internal sealed class Judge
             return null;
         }
 
-        var harm = _healthy.Poll(_presence, _tasks, baseline.PossibleCopies);
+        var harm = _healthy.Poll(_presence, _tasks, baseline);
         if (harm is not { Guess: not Guess.None } || !HasStatedHealth)
         {
             return harm;

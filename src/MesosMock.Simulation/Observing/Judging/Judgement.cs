@@ -104,6 +104,11 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     public bool IsOfWorkload => Kind is ProblemKind.WorkMissing or ProblemKind.WorkTwice
         or ProblemKind.TooManyTasks or ProblemKind.OtherTasks;
 
+    /// <summary>Whether an app has another number of tasks, perhaps by design.</summary>
+    public bool IsOfNumber =>
+        Kind is ProblemKind.AppGrown or ProblemKind.FewerAfterKills
+            or ProblemKind.FewerAfterUpgrade or ProblemKind.DaemonLostAgent;
+
     /// <summary>Whether the right number of tasks is running, and the framework only needs a little
     /// more time to count as steady.</summary>
     public bool IsSettling => Kind is ProblemKind.TaskChanging or ProblemKind.RecentChange;
@@ -115,8 +120,9 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
 
     /// <summary>Whether the problem is that the framework killed or relaunched a healthy task that
     /// no failure affected.</summary>
-    public bool IsOfHealthyTask =>
-        Kind is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied;
+    public bool IsOfHealthyTask => Kind
+        is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied
+        or ProblemKind.UpgradeBegun;
 
     /// <summary>Whether the framework has left, or its process has ended.</summary>
     public bool IsExit => Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
@@ -149,7 +155,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// null for none.</summary>
     public string? DecidingKey => Guess switch
     {
-        _ when Kind == ProblemKind.ReplacementUncertain => FrameworkDesign.HealthyKey,
+        _ when Kind == ProblemKind.ReplacementUncertain || IsOfNumber => FrameworkDesign.HealthyKey,
         _ when Kind is ProblemKind.CopyLasted or ProblemKind.JobRetriedLate =>
             FrameworkDesign.TimeoutKey,
         Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,
@@ -231,6 +237,9 @@ internal enum ProblemKind
     CopyLasted,
     CopyNotKilled,
     JobRetriedLate,
+    DaemonLostAgent,
+    FewerAfterUpgrade,
+    UpgradeBegun,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>

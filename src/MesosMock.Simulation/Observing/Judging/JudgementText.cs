@@ -48,44 +48,43 @@ internal static class JudgementText
 
     /// <summary>The judge's guess behind a problem, and the configuration line that overrides it;
     /// empty for none.</summary>
-    public static string[] GuessOf(Problem? problem)
-    {
-        return problem?.Guess switch
-        {
-            _ when problem?.Kind is ProblemKind.UpgradeUnfinished or ProblemKind.FewerAfterKills
-                or ProblemKind.AppGrown => [],
-            Guess.MayKeepTasks => Advise(
-                "may keep unhealthy tasks",
-                $"{FrameworkDesign.HealthyKey} = \"count(task(healthy=false)) == 0 and "
-                    + $"count(task(state=RUNNING)) >= {problem.Expected}\""),
-            Guess.SameTasks when problem.Found == 0 => Advise(
-                "keeps tasks running", $"{FrameworkDesign.KindKey} = \"queue\""),
-            Guess.SameTasks => Advise(
-                "wants the same tasks again",
-                $"{FrameworkDesign.HealthyKey} = \"count(task(state=RUNNING)) >= "
-                    + $"{Math.Max(1, Math.Min(problem.Found, problem.Expected))}\""),
-            Guess.KeepsHealthyTasks => Advise(
-                "keeps its healthy tasks", $"{FrameworkDesign.ReplacesHealthyTasksKey} = true"),
-            Guess.RetriesJobs => Advise(
-                "retries failed jobs", $"{FrameworkDesign.RetriesJobsKey} = false"),
-            Guess.RunsJobsOnce => Advise(
-                "runs each job once", $"{FrameworkDesign.RepeatsJobsKey} = true"),
-            Guess.ReplacesUnreachable => Advise(
-                "replaces unreachable tasks", $"{FrameworkDesign.UnreachableWaitKey} = \"5m\""),
-            _ => [],
-        };
+    public static string[] GuessOf(Problem? problem) => AdviceOf(problem) is { } advice
+        ? [$"guessed: it {advice.Guess}", $"if not: [{FrameworkDesign.Table}] {advice.Line}"]
+        : [];
 
-        static string[] Advise(string guess, string line) =>
-            [$"guessed: it {guess}", $"if not: [{FrameworkDesign.Table}] {line}"];
-    }
+    /// <returns>Null if a problem rests on no guess.</returns>
+    public static Advice? AdviceOf(Problem? problem) => problem?.Guess switch
+    {
+        _ when problem is { Kind: ProblemKind.UpgradeUnfinished } or { IsOfNumber: true } => null,
+        Guess.MayKeepTasks => new(
+            "may keep unhealthy tasks",
+            FrameworkDesign.HealthyKey,
+            "\"count(task(healthy=false)) == 0 and "
+                + $"count(task(state=RUNNING)) >= {problem.Expected}\""),
+        Guess.SameTasks when problem.Found == 0 =>
+            new("keeps tasks running", FrameworkDesign.KindKey, "\"queue\""),
+        Guess.SameTasks => AllowNumberOf(problem),
+        Guess.KeepsHealthyTasks =>
+            new("keeps its healthy tasks", FrameworkDesign.ReplacesHealthyTasksKey, "true"),
+        Guess.RetriesJobs => new("retries failed jobs", FrameworkDesign.RetriesJobsKey, "false"),
+        Guess.RunsJobsOnce => new("runs each job once", FrameworkDesign.RepeatsJobsKey, "true"),
+        Guess.ReplacesUnreachable =>
+            new("replaces unreachable tasks", FrameworkDesign.UnreachableWaitKey, "\"5m\""),
+        _ => null,
+    };
 
     /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
     public static string OfWeakness(Problem weakness) => weakness switch
     {
-        { DecidingKey: { } key } => $"{Of(weakness)}; if that is intended, set {key}",
+        { IsOfNumber: true } => WithStatement(Of(weakness), AllowNumberOf(weakness).Line),
+        { DecidingKey: { } key } => WithStatement(Of(weakness), key),
         { Kind: ProblemKind.CopyNotKilled } => Of(weakness),
         _ => $"{Of(weakness)}; that may be its design",
     };
+
+    /// <summary>Adds to a verdict's reason what would replace the guess behind it.</summary>
+    public static string WithStatement(string reason, string statement) =>
+        $"{reason}; if that is intended, set {statement}";
 
     /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>
     public static string Join(string sentence, IEnumerable<string> clauses) =>
@@ -110,6 +109,7 @@ internal static class JudgementText
         var name = problem.Framework;
         var tasks = problem.ListTasks(NamesMax);
         var found = Counts.Of((int)problem.Found, "task");
+        var app = problem.Detail is "" ? name : problem.Detail;
         var running = $"{found} running, not {problem.Expected}";
         var state = EnumNames<TaskState>.Name(problem.State);
         return problem.Kind switch
@@ -144,10 +144,15 @@ internal static class JudgementText
             ProblemKind.TaskUnhealthy => $"{found} are unhealthy",
             ProblemKind.UpgradeUnfinished =>
                 $"an upgrade is unfinished: {problem.Found} of {problem.Expected} tasks are old",
-            ProblemKind.FewerAfterKills => $"{running}, perhaps after a rolling restart",
             ProblemKind.ReplacementUncertain => $"{problem.Detail} runs in place of {tasks}",
-            ProblemKind.AppGrown => $"{(problem.Detail is "" ? name : problem.Detail)} grew from "
-                + $"{problem.Expected:N0} to {found}",
+            ProblemKind.AppGrown => $"{app} grew from {problem.Expected:N0} to {found}",
+            ProblemKind.FewerAfterKills =>
+                $"{app} shrank from {problem.Expected:N0} to {found} by its own KILLs",
+            ProblemKind.UpgradeBegun => $"{app} got a new version right after the failure",
+            ProblemKind.FewerAfterUpgrade =>
+                $"{app} shrank from {problem.Expected:N0} to {found} at the end of an upgrade",
+            ProblemKind.DaemonLostAgent => $"{app} has one task on each agent, and has not moved "
+                + (problem.Lack == 1 ? "that of a lost agent" : "those of lost agents"),
             ProblemKind.CopyLasted => $"{tasks} had a duplicate for {problem.Found:0} s",
             ProblemKind.CopyNotKilled =>
                 $"{tasks} had a duplicate for {problem.Found:0} s; only a failure ended that",
@@ -285,4 +290,20 @@ internal static class JudgementText
             _ => "the mock cannot tell",
         };
     }
+
+    private static Advice AllowNumberOf(Problem problem)
+    {
+        var least = Math.Max(1, Math.Min(problem.Found, problem.Expected));
+        var condition = $"\"count(task(state=RUNNING)) >= {least}\"";
+        return new("wants the same tasks again", FrameworkDesign.HealthyKey, condition);
+    }
+}
+
+/// <summary>What the judge has guessed, and the statement that would replace the guess.</summary>
+/// <param name="Guess">What the framework is taken to do.</param>
+/// <param name="Key">A key of <c>[framework]</c>.</param>
+/// <param name="Value">Its value in TOML.</param>
+internal sealed record Advice(string Guess, string Key, string Value)
+{
+    public string Line => $"{Key} = {Value}";
 }

@@ -21,6 +21,7 @@ internal static class ServiceCopies
             return [];
         }
 
+        var byApp = pieces.ToLookup(piece => (piece.Key.Name, piece.Key.Stem));
         var candidates = live.Where(Runs).ToHashSet();
         foreach (var piece in pieces)
         {
@@ -30,14 +31,23 @@ internal static class ServiceCopies
                 continue;
             }
 
-            var earlier = piece.Where(task => task.LaunchedAt <= failedAt).ToList();
-            if (!WorkCensus.RunConcurrently(earlier is [] ? piece : earlier))
+            // The first task of a new version says nothing about how many of it will follow.
+            var versions = byApp[(piece.Key.Name, piece.Key.Stem)];
+            if (!versions.Any(version => HasInstances(version, isOwn: version == piece)))
             {
                 return running;
             }
         }
 
         return [];
+
+        bool HasInstances(IEnumerable<ClusterTask> version, bool isOwn)
+        {
+            var earlier = version.Where(task => task.LaunchedAt <= failedAt).ToList();
+            return WorkCensus.RunConcurrently(earlier is [] && (isOwn || failedAt is null)
+                ? version
+                : earlier);
+        }
     }
 
     public static (string Name, string Stem, string Command) WorkOf(ClusterTask task) => (

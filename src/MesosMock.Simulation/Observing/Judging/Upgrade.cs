@@ -37,10 +37,14 @@ internal sealed record Upgrade(
     /// <summary>How long the app had run before the upgrade.</summary>
     public TimeSpan Lead => BeganAt - Old[0].LaunchedAt;
 
+    /// <summary>Whether it had taken its first step, a launch or a kill, by a moment.</summary>
+    public bool HadBegunBy(Instant moment) =>
+        BeganAt <= moment || Old.Where(WasKilledWhileWell).Any(task => task.KillAskedAt <= moment);
+
     public static bool WasKilledWhileWell(ClusterTask task) =>
         task is { IsKillAsked: true, RanAt: not null, Healthy: not false }
         && task.State is TaskState.Running or TaskState.Killing or TaskState.Killed
-        && !task.Earlier.Any(earlier => earlier.Status.State.IsFailure());
+        && !IsStray(task);
 
     /// <summary>Finds the newest change of version among the tasks of one app.</summary>
     /// <param name="tasks">The app's live and ended tasks, the oldest launch first.</param>
@@ -78,12 +82,19 @@ internal sealed record Upgrade(
         return null;
     }
 
+    /// <summary>Whether a task was killed because it had been lost. One that the framework has
+    /// taken back is like any other.</summary>
+    private static bool IsStray(ClusterTask task) =>
+        task.Earlier.Any(earlier => earlier.Status.State.IsFailure())
+        && (task.ReplacedAt <= task.KillAskedAt
+            || task.KillAskedAt - task.Earlier[^1].Time < Steadiness.LearningTime);
+
     /// <summary>Whether a task ran at a moment, or waited for its replacement. An upgrade may kill
     /// before it launches, but an earlier kill has scaled the app down.</summary>
     private static bool WasWanted(ClusterTask task, Instant moment, TimeSpan pause)
     {
         var wasReplaced = task.ReplacedAt < moment;
-        var wasGivenUp = task.IsKillAsked && moment - task.OverAt > pause;
+        var wasGivenUp = moment - task.KillAskedAt > pause;
         return !wasReplaced && !wasGivenUp;
     }
 }

@@ -49,7 +49,7 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
         _fingerprint = tasks.Fingerprint;
         Services = tasks.Services.Count;
         var killed = _justKilled.Union(Framework.ListedTasks.Where(Upgrade.WasKilledWhileWell));
-        _justKilled = [.. killed.Where(task => simulator.Now - task.OverAt <= Pause)];
+        _justKilled = [.. killed.Where(task => simulator.Now - task.KillAskedAt <= Pause)];
         if (Framework.Launches != _launches)
         {
             _launches = Framework.Launches;
@@ -73,34 +73,18 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
         Kills = _killsOfCompleted + _open.Sum(upgrade => upgrade.Kills);
     }
 
-    /// <summary>Whether an open upgrade had taken its first step, a launch or a kill, by a moment.
-    /// </summary>
-    public bool HadBegunBy(Instant moment) => _open.Exists(upgrade => upgrade.BeganAt <= moment
-        || upgrade.Old.Where(Upgrade.WasKilledWhileWell).Any(task => task.OverAt <= moment));
+    /// <summary>Whether an open upgrade had begun by a moment.</summary>
+    public bool HadBegunBy(Instant moment) => _open.Exists(upgrade => upgrade.HadBegunBy(moment));
 
-    /// <summary>A rolling restart launches a fourth task before it kills one of three, and all have
-    /// the same version. A baseline taken at that moment expects four. So a task may be an extra
-    /// one if it joined older services shortly before the baseline, and the framework then killed
-    /// one of them.</summary>
-    /// <param name="counted">The services of the baseline.</param>
-    /// <returns>How many of them may have been such extra tasks.</returns>
-    public int CountPossibleExtras(List<ClusterTask> counted)
+    /// <returns>An old task of an upgrade that has begun since a moment; null for none.</returns>
+    public ClusterTask? FindBegunAfter(Instant moment)
     {
-        var killed = counted.FindAll(Upgrade.WasKilledWhileWell);
-        var hasLoss = Framework.Succession.Unreplaced.Any(task => task.OverAt >= _since);
-        if (killed is [] || hasLoss || _open is not [] || Completed is not [])
-        {
-            return 0;
-        }
-
-        var settledAt = killed.Min(task => task.LaunchedAt) + Pause;
-        var lost = Framework.ListedTasks.Where(task => !task.IsKillAsked)
-            .Select(task => task.Id)
-            .ToHashSet();
-        var added = counted.Where(task => task.Replaces is not { } old || !lost.Contains(old.Id));
-        var extras = added.Count(task => task.LaunchedAt >= settledAt && IsRecent(task.LaunchedAt));
-        return Math.Min(extras, killed.Count);
+        var begun = Unfinished is null ? Completed : _open.Concat(Completed);
+        return begun.FirstOrDefault(upgrade => !upgrade.HadBegunBy(moment))?.Old[0];
     }
+
+    private static Instant? EndOf(ClusterTask task) =>
+        task.KillAskedAt ?? (Steadiness.IsLive(task) ? null : task.OverAt);
 
     private bool IsRecent(Instant? moment) =>
         _since - moment < Steadiness.RecoveryTimeout * simulator.Clock.Speed;
@@ -136,7 +120,7 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
     private bool IsNew(Upgrade upgrade)
     {
         var wasOver = upgrade.BeganAt <= _since
-            && upgrade.Old.TrueForAll(task => _since - task.OverAt > Pause);
+            && upgrade.Old.TrueForAll(task => _since - EndOf(task) > Pause);
         return !wasOver && !Completed.Exists(known => known.Old.Contains(upgrade.Old[0]));
     }
 
@@ -144,8 +128,8 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
     {
         _open.Remove(upgrade);
 
-        // Without a kill, the old tasks have only failed, and each may need a replacement.
-        if (upgrade.Kills > 0)
+        // If the old tasks have only failed and nothing has followed, each may need a replacement.
+        if (upgrade.Kills > 0 || upgrade.Old.Exists(task => task.IsReplaced))
         {
             _killsOfCompleted += upgrade.Kills;
             Completed.Add(upgrade);
@@ -161,7 +145,7 @@ internal sealed class Upgrades(Presence presence, Simulator simulator)
         var hasExtra = live.Count > upgrade.Old.Count;
         var isAfterStart = upgrade.Lead >= Pause || upgrade.BeganAt > _since;
         var hasRecentKill = upgrade.Old.Where(Upgrade.WasKilledWhileWell)
-            .Any(task => task.OverAt is null || IsRecent(task.OverAt));
+            .Any(task => IsRecent(task.KillAskedAt));
         if (!hasRecentKill && !(hasExtra && isAfterStart && IsRecent(upgrade.BeganAt)))
         {
             return null;

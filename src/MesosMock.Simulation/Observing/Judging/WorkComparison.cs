@@ -17,6 +17,7 @@ internal sealed class WorkComparison
     // null.
     private readonly int? _agentsCovered;
     private readonly long _launchesAtBaseline;
+    private readonly Instant _takenAt;
     private bool _isDaemon;
     private long _launchesSeen;
     private Instant _steadyAt;
@@ -41,6 +42,7 @@ internal sealed class WorkComparison
         _simulator = simulator;
         _isService = isService;
         _steadyAt = simulator.Now;
+        _takenAt = simulator.Now;
         Services = tasks.Services;
         Replicas = CountWork(
             tasks.Services.FindAll(task => !task.IsKillAsked && task.State != TaskState.Killing));
@@ -60,6 +62,7 @@ internal sealed class WorkComparison
         {
             _steadyPieces = [.. tasks.Services.Select(task => WorkCensus.PieceOf(task, Known))];
             _countsByName = CountByName(tasks);
+            Fewer = new(Services, simulator.AgentTable.All);
         }
     }
 
@@ -71,6 +74,17 @@ internal sealed class WorkComparison
     /// <summary>Whether the user has stated <see cref="Replicas"/>.</summary>
     public bool IsStated { get; set; }
 
+    /// <summary>Whether an earlier run without failures has shown that the framework changes
+    /// nothing by itself.</summary>
+    public bool IsProven { get; set; }
+
+    /// <summary>Whether the user has stated when the framework replaces an unreachable task. A
+    /// daemon never does.</summary>
+    public bool ReplacesUnreachable { get; set; }
+
+    /// <summary>Whether the framework may have scaled an app up or down by design.</summary>
+    public bool MayScale => !IsStated && !IsProven;
+
     /// <inheritdoc cref="JudgeSettings.CountsServices"/>
     public bool ForbidsMore { get; set; }
 
@@ -80,13 +94,19 @@ internal sealed class WorkComparison
         && !(IsStated && upgrade.Guess == Guess.SameTasks && Upgrades.Services == Replicas);
 
     /// <inheritdoc cref="Judge.Suspicion"/>
-    public Problem? Suspicion => IsUpgrading ? Upgrades.Unfinished : _suspicion ?? Growth;
+    public Problem? Suspicion =>
+        IsUpgrading ? Upgrades.Unfinished : _suspicion ?? Fewer.Shrinkage ?? Growth;
+
+    public FewerTasks Fewer { get; private set; } = new([], []);
 
     /// <summary>An app that has more tasks than in the baseline; null for none.</summary>
     public Problem? Growth { get; private set; }
 
-    /// <summary>Whether that growth began during a recovery.</summary>
-    public bool HasGrownAtFailure { get; private set; }
+    /// <summary>An app that has more or fewer tasks, perhaps by design; null for none.</summary>
+    public Problem? NewNumber => Growth ?? Fewer.Shrinkage ?? Fewer.Daemon;
+
+    /// <summary>Whether that change began during a failure.</summary>
+    public bool HasChangedAtFailure { get; private set; }
 
     /// <summary>Whether too many tasks run, and one is a replaced task that has returned.</summary>
     public bool HasKeptCopy { get; private set; }
@@ -111,10 +131,6 @@ internal sealed class WorkComparison
     /// <summary>Whether the framework may still have been scaling up when its baseline workload was
     /// taken.</summary>
     public bool MayGrow { get; set; }
-
-    /// <summary>Whether the baseline was taken at a failure, without a wait for a calm time.
-    /// </summary>
-    public bool IsAssumed { get; set; }
 
     /// <summary>Whether the last comparison could check only task counts, not that the same work
     /// runs.</summary>
@@ -183,8 +199,17 @@ internal sealed class WorkComparison
         }
     }
 
-    public void NoteGrowth(bool isAmidFailure) =>
-        HasGrownAtFailure = Growth is not null && (HasGrownAtFailure || isAmidFailure);
+    public void NoteChange(bool isAmidFailure) =>
+        HasChangedAtFailure = NewNumber is not null && (HasChangedAtFailure || isAmidFailure);
+
+    /// <inheritdoc cref="FewerTasks.PassTime"/>
+    public void PassTime(TimeSpan passed, TimeSpan timeForPass)
+    {
+        if (Fewer.PassTime(passed, timeForPass))
+        {
+            _comparedFingerprint = null;
+        }
+    }
 
     /// <summary>Whether tasks of one app, running or starting, make up for those of another.
     /// </summary>
@@ -210,6 +235,7 @@ internal sealed class WorkComparison
         IsStated = stated is not null;
         _steadyPieces = [.. Services.Select(task => WorkCensus.PieceOf(task, Known))];
         _countsByName = Services.CountBy(task => task.Info.Name).ToDictionary();
+        Fewer = new(Services, _simulator.AgentTable.All);
         _comparedFingerprint = null;
     }
 
@@ -232,17 +258,6 @@ internal sealed class WorkComparison
 
         _suspicion = null;
         _cachedProblem = CompareServices(tasks, takesCensus);
-        if (_cachedProblem is { Kind: ProblemKind.WorkMissing } && MayLackOnlyExtras(tasks))
-        {
-            _suspicion = _cachedProblem with
-            {
-                Kind = ProblemKind.FewerAfterKills,
-                Tasks = [],
-                Guess = Guess.SameTasks,
-            };
-            _cachedProblem = null;
-        }
-
         return _cachedProblem;
     }
 
@@ -258,17 +273,24 @@ internal sealed class WorkComparison
         var live = CountByName(tasks).Where(app => upgrade.HasName(app.Key)).ToList();
         var isComplete = tasks.Busy is null && live.Sum(app => app.Value) == upgrade.Old.Count;
 
-        // An upgrade may also add a replica, whose loss must not look like the upgrade's end.
+        if (!isComplete || _countsByName is null)
+        {
+            return;
+        }
+
+        // An upgrade may also add a replica, whose loss must not look like the upgrade's end. Nor
+        // must that of an old task beside a canary.
         var lacksNewTask = Framework.Succession.Unreplaced
             .Any(task => task.LaunchedAt >= upgrade.BeganAt && upgrade.HasName(task.Info.Name));
-        if (!isComplete || lacksNewTask || _countsByName is null)
+        if (lacksNewTask || upgrade.Kills == 0)
         {
+            Fewer.OnUpgradeEnd(upgrade);
             return;
         }
 
         upgrade.IsCounted = true;
         var counted = _countsByName.ToLookup(app => upgrade.HasName(app.Key));
-        if (!IsStated)
+        if (!IsStated && upgrade.HadBegunBy(_takenAt))
         {
             Replicas += upgrade.Old.Count - counted[true].Sum(app => app.Value);
         }
@@ -276,23 +298,16 @@ internal sealed class WorkComparison
         _countsByName = counted[false].Concat(live).ToDictionary();
 
         // If only one of two tasks named web ran at the baseline, the second one would now look
-        // like its copy. So the name is learned again.
+        // like its copy.
         var shared = live.Where(app => app.Value > 1).Select(app => app.Key).ToList();
         if (Known is { } known && shared is not [])
         {
-            var keys = known.Keys.Where(key => !shared.Contains(key.Key.Text));
-            Known = known with { Keys = keys.ToDictionary() };
+            var keys = known.Keys.ToDictionary(
+                key => key.Key, key => key.Value && !shared.Contains(key.Key.Text));
+            Known = known with { Keys = keys };
             Known = TakeCensus().ToKnownWork();
         }
     }
-
-    /// <summary>Whether three tasks of four may be enough, since a rolling restart ran the fourth
-    /// at the failure. A test has waited for a calm time, so its baseline has no extra task.
-    /// </summary>
-    private bool MayLackOnlyExtras(TaskSurvey tasks) =>
-        IsAssumed && !IsStated && tasks.Busy is null && Copies is []
-        && tasks.Running < Replicas
-        && Replicas - tasks.Running <= Upgrades.CountPossibleExtras(Services);
 
     /// <summary>The services that were lost, were killed when they came back, and are missing.
     /// </summary>
@@ -321,24 +336,31 @@ internal sealed class WorkComparison
             && tasks.Running - AppCounts.CountDeployed(Services, tasks.Services) > Replicas;
         var hasMore = hasSurplus && !mayGrow;
         var hasTooMany = hasMore && (IsStated || ForbidsMore || HasKeptCopy);
-        Growth = hasMore && !hasTooMany ? _apps.FindGrowth(Services, tasks.Services) : null;
+        Growth = hasMore && !hasTooMany ? FindGrowth(tasks) : null;
         Copies = NameCopies(returned, hasSurplus: HasKeptCopy);
         PossibleCopies = Copies;
         if (returned is [] && census is not null && !(mayGrow && hasNameless))
         {
-            Copies = FindCopies(census, guesses: IsStated);
-            PossibleCopies = Growth is null ? Copies : FindCopies(census, guesses: true);
+            Copies = FindCopies(census, guesses: IsStated && !IsUpgrading);
+            var mayGuess = Growth is not null && !IsUpgrading;
+            PossibleCopies = mayGuess ? FindCopies(census, guesses: true) : Copies;
         }
 
         AllCopies = Copies is [] ? [] : FindAllCopies(tasks, census);
+        Fewer.Update(tasks.Services, IsUpgrading);
+        var wanted = tasks.Services
+            .Count(task => task is { IsKillAsked: false, Kill: null, IsReplaced: false });
+        var lack = MayScale ? Replicas - wanted : 0;
+        var needed = Replicas - Fewer.Excuse(lack, mayBeDaemon: !ReplacesUnreachable);
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
-            Expected = Replicas,
+            Expected = needed,
         };
-        if (tasks.Running + tasks.Starting < Replicas)
+        if (tasks.Running + tasks.Starting < needed)
         {
-            return problem.About(_presence.LabelsOf(NameMissing(tasks)));
+            var labels = _presence.LabelsOf(NameMissing(tasks, needed));
+            return problem.About(labels) with { AtWorst = Fewer.PossibleDaemon };
         }
 
         var hasInstances = _countsByName?.Count < Replicas;
@@ -365,14 +387,20 @@ internal sealed class WorkComparison
 
         if (tasks.Busy is { } busy)
         {
-            var kind =
-                tasks.Running < Replicas ? ProblemKind.TaskStarting : ProblemKind.TaskChanging;
-            return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = Replicas };
+            var kind = tasks.Running < needed ? ProblemKind.TaskStarting : ProblemKind.TaskChanging;
+            return Changing(busy) with { Kind = kind, Found = tasks.Running, Expected = needed };
         }
 
         FollowGrowth(tasks, takesCensus);
         IsByNumber |= !RunsSameWork(tasks, hasNameless);
         return null;
+    }
+
+    /// <summary>A baseline amid a scale-down has tasks that are being killed.</summary>
+    private Problem? FindGrowth(TaskSurvey tasks)
+    {
+        var leaving = Services.FindAll(task => task.KillAskedAt <= _takenAt);
+        return _apps.FindGrowth([.. Services.Except(leaving)], [.. tasks.Services.Except(leaving)]);
     }
 
     /// <summary>Looks for lost services although enough tasks run. Where a new task may be the
@@ -408,8 +436,10 @@ internal sealed class WorkComparison
     /// </summary>
     private void FollowGrowth(TaskSurvey tasks, bool takesCensus)
     {
-        if (tasks.Away is not null || (_suspicion ?? Growth) is not null
-            || tasks.Services.Exists(task => task.IsKillAsked))
+        var mayHaveStray =
+            tasks.Running > Replicas && tasks.Services.Exists(NeedlessKills.HasComeBack);
+        if (tasks.Away is not null || (Suspicion ?? Fewer.Daemon) is not null || mayHaveStray
+            || tasks.Services.Exists(task => task.IsKillAsked || task.IsReplaced))
         {
             return;
         }
@@ -421,6 +451,7 @@ internal sealed class WorkComparison
 
         Replicas = tasks.Running;
         Services = tasks.Services;
+        Fewer = new(takesCensus ? Services : [], _simulator.AgentTable.All);
     }
 
     private bool RunsSameWork(TaskSurvey tasks, bool hasNameless)
@@ -461,10 +492,12 @@ internal sealed class WorkComparison
     }
 
     /// <summary>Detects a framework that runs one task on every agent. Replicas may also move to a
-    /// new agent, but only such a daemon launches there while no task is missing.</summary>
+    /// new agent, but only such a daemon has a task there while none is missing.</summary>
     private void LearnDaemon(TaskSurvey tasks)
     {
-        var hasGrown = Framework.Launches > _launchesSeen && tasks.Services.Count > _agentsCovered;
+        var hasNewTask = Framework.Launches > _launchesSeen || tasks.Services.Except(Services)
+            .Any(task => NeedlessKills.HasComeBack(task) && !task.IsReplaced);
+        var hasGrown = hasNewTask && tasks.Services.Count > _agentsCovered;
         _isDaemon |= hasGrown && RunsOnEachAgent(tasks);
         _launchesSeen = Framework.Launches;
     }
@@ -509,9 +542,9 @@ internal sealed class WorkComparison
 
     /// <returns>No names unless they are certain. If two equal tasks were lost and one launch has
     /// followed, nobody knows which of them is missing.</returns>
-    private IReadOnlyList<string> NameMissing(TaskSurvey tasks)
+    private IReadOnlyList<string> NameMissing(TaskSurvey tasks, int needed)
     {
-        var lack = Replicas - tasks.Running - tasks.Starting;
+        var lack = needed - tasks.Running - tasks.Starting;
         var open = Framework.Succession.Open.Where(IsLost).Where(_isService).ToList();
         if (open.Exists(task => task.IsReplaced))
         {

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Gives the judges their baselines just before a failure, unless the frameworks are still
-/// recovering from an earlier one.</summary>
+/// <summary>Gives the judges their baselines just before a failure, unless an earlier one goes
+/// on, or the frameworks are still recovering from it.</summary>
 internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulator simulator)
 {
     /// <param name="action">The action; null for a failure of the configuration or an
@@ -17,7 +17,10 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
 
         KeepWeakVerdicts();
         judges.ServesWaits = servesWaits;
-        judges.AssumeBaselines(learnsWork: true);
+        if (!stories.Undecided.Exists(story => story.IsOfAction && story.Cause.HasNextStep))
+        {
+            judges.AssumeBaselines(learnsWork: true);
+        }
 
         // A restart of the framework ends its absence, and is judged by the tasks at its return.
         if (action is not ({ Role: ActionRole.Repair } or { Noun: SchedulerActions.Noun }))

@@ -96,6 +96,11 @@ internal sealed class StoryCause(Simulator simulator)
 
     public bool HasHitNothing => IsUnfired || (NeedsTask && !HasReachedTask) || IsIdleShortage;
 
+    /// <summary>Whether the failure has hit something, and has a step that a pass waits for.
+    /// </summary>
+    public bool HasNextStep =>
+        !HasHitNothing && FindPlannedStep()?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax;
+
     /// <inheritdoc cref="ActionStory.LacksRunTime"/>
     public bool LacksRunTime => FindWhyRatiosMiss() == RatioMiss.KeepsRunning;
 
@@ -105,6 +110,12 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>Whether a pass has to wait for <see cref="FindRest"/>.</summary>
     public bool IsRestAwaited() => Rules.Any(rule => rule.GoesOn)
         || FindPlannedStep()?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax;
+
+    /// <summary>Whether the frameworks must still be compared with their work from before the
+    /// failure. A failure without an end needs that only while a pass is possible.</summary>
+    /// <param name="soFar">The verdict on the steady frameworks.</param>
+    public bool GoesOn(Verdict soFar) =>
+        HasNextStep || (soFar == Verdict.Pass && !HasHitNothing && FindLasting() is not null);
 
     /// <summary>Whether a ratio still has the value that the action gave it.</summary>
     public bool IsInEffect(SettingValue ratio) =>

@@ -286,7 +286,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var isSteady = judgement.Problem is null;
         if (isSteady || judgement.Verdict == Verdict.Fail)
         {
-            return sinceLastEffect >= design.CalmTime;
+            // The configuration's failures began before there was any work to compare with.
+            var goesOn = isSteady && IsOfAction && cause.GoesOn(judgement.Verdict);
+            return sinceLastEffect >= design.CalmTime && !goesOn;
         }
 
         return judgement.Doubt is { IsFinal: true }

@@ -36,6 +36,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private FrameworkEnd? _frameworkEnd;
     private PlannedStep? _missed;
 
+    // What a ratio hits after the framework's end tests nothing.
+    private bool _hasEndedUnhit;
+
     public Judgement Judgement { get; private set; } = Verdicts.Open;
 
     /// <summary>The time of the last poll that found a problem.</summary>
@@ -43,10 +46,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     /// <inheritdoc cref="Judgement.Weakness"/>
     public Problem? Weakness => Retries.Revise(_passed.Weakness ?? Judgement.Weakness);
-
-    /// <summary>The weakness at the last poll without a doubt. A poll that excuses the framework
-    /// reports no weakness, although that is still there.</summary>
-    public Problem? LastWeakness { get; private set; }
 
     public bool HasWeakPass => _passed.Verdict == Verdict.Weak;
 
@@ -181,6 +180,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             return;
         }
 
+        _hasEndedUnhit = end is not null
+            && (_frameworkEnd is null ? cause.HasHitNothing : _hasEndedUnhit);
         _frameworkEnd = end;
 
         // A story that has its pass keeps it, however the framework ends later.
@@ -195,7 +196,6 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         var hadProblem = Problem is not null;
         Judgement = judgement;
-        LastWeakness = judgement.Doubt is null ? judgement.Weakness : LastWeakness;
         Failures.OnPoll(isSteady: Problem is null && Weakness is null);
         if (judgement.HasRecovered)
         {
@@ -247,7 +247,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             Missed = _missed,
             HasFramework = Running is not null,
             IsUnfired = cause.IsUnfired,
-            HasHitNothing = cause.HasHitNothing,
+            HasHitNothing = cause.HasHitNothing || _hasEndedUnhit,
             IsWindowAhead = cause.IsWindowAhead,
             IsNoticed = cause.IsNoticed || cause.IsRepair,
             FullOutage = cause.FullOutage,

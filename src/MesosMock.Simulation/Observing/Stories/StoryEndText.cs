@@ -56,7 +56,7 @@ internal sealed class StoryEndText(
     /// <returns>Null if the framework has not been weak.</returns>
     public string? DescribeWeakness()
     {
-        if ((end.Weakness ?? end.LastWeakness) is { } weakness)
+        if (end.Weakness is { } weakness)
         {
             return JudgementText.OfWeakness(weakness);
         }

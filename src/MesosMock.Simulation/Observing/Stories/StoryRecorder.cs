@@ -109,6 +109,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private FailureProgress Progress => field ??= new(_stories.OfActions, simulator);
 
+    public Problem? FindWeakness(long after) => _stories.OfActions
+        .Where(story => story.Head.Sequence > after)
+        .Select(story => story.End.Weakness)
+        .FirstOrDefault(one => one is { IsOfNumber: true } or { Kind: ProblemKind.CopyNotKilled });
+
     /// <summary>Remembers the full length of the outages that are about to be shortened.</summary>
     public void BeforeShortening() => Progress.BeforeShortening();
 

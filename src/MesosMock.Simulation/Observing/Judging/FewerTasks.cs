@@ -1,0 +1,152 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Finds the tasks that an app may lack by design: its framework has scaled it down, or it
+/// had one task on each agent and has lost an agent. A bug looks the same, so either is weak.
+/// </summary>
+internal sealed class FewerTasks
+{
+    private readonly ILookup<string, ClusterTask> _apps;
+    private readonly IEnumerable<Agent> _agents;
+
+    // The apps that had one task on each agent.
+    private readonly List<string> _daemons;
+
+    // How many tasks an app has had since a KILL of a healthy one, or since its upgrade.
+    private readonly Dictionary<string, (int Count, ProblemKind Kind)> _scaledDown = [];
+    private List<ClusterTask> _wanted;
+    private bool _hasLostAgent;
+
+    /// <param name="services">The services of the baseline.</param>
+    /// <param name="agents">The cluster's list of agents, which may change.</param>
+    public FewerTasks(List<ClusterTask> services, IEnumerable<Agent> agents)
+    {
+        _wanted = services.FindAll(task => !task.IsKillAsked);
+        _apps = _wanted.DistinctBy(task => task.Replica).ToLookup(WorkLikeness.AppOf);
+        _agents = agents;
+        var active = agents.Where(IsActive).ToList();
+        _daemons = [.. _apps.Where(app => HasOneOnEach(app, active)).Select(app => app.Key)];
+    }
+
+    /// <summary>An app that its framework has scaled down; null for none.</summary>
+    public Problem? Shrinkage { get; private set; }
+
+    /// <summary>An app with one task on each agent, if only those of lost agents are missing; null
+    /// for none.</summary>
+    public Problem? PossibleDaemon { get; private set; }
+
+    /// <summary>The time that it still has to replace them; null without such an app.</summary>
+    public TimeSpan? TimeLeft { get; private set; }
+
+    /// <summary>Such an app once that time is over; null for none.</summary>
+    public Problem? Daemon { get; private set; }
+
+    /// <summary>An app may have had a further task only for its upgrade.</summary>
+    public void OnUpgradeEnd(Upgrade upgrade) =>
+        _scaledDown[WorkLikeness.AppOf(upgrade.Old[0])] =
+            (upgrade.Old.Count, ProblemKind.FewerAfterUpgrade);
+
+    /// <summary>Follows the framework's KILLs; call it whenever its tasks have changed.</summary>
+    /// <param name="present">The live services.</param>
+    /// <param name="isUpgrading">Whether an upgrade explains the KILLs.</param>
+    public void Update(List<ClusterTask> present, bool isUpgrading)
+    {
+        var killed = _wanted.FindAll(task => !isUpgrading && IsPartOfScaleDown(task));
+        _wanted = present.FindAll(task => !task.IsKillAsked);
+        foreach (var task in killed)
+        {
+            var app = WorkLikeness.AppOf(task);
+            var left = FindWanted(app).Count;
+            _scaledDown[app] = (left, ProblemKind.FewerAfterKills);
+
+            // A gang kills its other tasks to launch all of them again.
+            if (_wanted is [] || (left == 0 && !_apps[app].All(Upgrade.WasKilledWhileWell)))
+            {
+                _scaledDown.Remove(app);
+            }
+        }
+
+        foreach (var (app, (count, kind)) in _scaledDown.ToList())
+        {
+            // A task that comes back is no sign that the framework wants one more.
+            var meant = FindWanted(app).Count(task => !NeedlessKills.HasComeBack(task));
+            _scaledDown[app] = (Math.Max(count, meant), kind);
+        }
+    }
+
+    /// <param name="lack">How many tasks the framework lacks.</param>
+    /// <param name="mayBeDaemon">False if the user has said that it replaces lost tasks.</param>
+    /// <returns>How many tasks it need not run.</returns>
+    public int Excuse(int lack, bool mayBeDaemon)
+    {
+        var scaledDown = lack <= 0 ? [] : KeepLacking(_scaledDown.Select(
+            app => Describe(app.Value.Kind, app.Key, app.Value.Count)));
+        var daemons = lack > 0 && mayBeDaemon
+            ? KeepLacking(_daemons.Except(_scaledDown.Keys).Select(FindLostAgents))
+            : [];
+        var byKills = scaledDown.Sum(app => app.Lack);
+        var byBoth = byKills + daemons.Sum(app => app.Lack);
+        Shrinkage = scaledDown.FirstOrDefault();
+        _hasLostAgent = daemons is not [];
+        Daemon = TimeLeft <= TimeSpan.Zero ? daemons.FirstOrDefault() : null;
+        PossibleDaemon = Daemon is null && lack <= byBoth ? daemons.FirstOrDefault() : null;
+        return Daemon is null ? byKills : byBoth;
+    }
+
+    /// <summary>Most apps on each agent are replicas that will move, so their tasks count as
+    /// missing for as long as a pass is possible.</summary>
+    /// <param name="passed">The time since the last call in which the framework could act.</param>
+    /// <param name="timeForPass">The time in which it must recover for a pass.</param>
+    /// <returns>Whether that time has just run out.</returns>
+    public bool PassTime(TimeSpan passed, TimeSpan timeForPass)
+    {
+        TimeLeft = _hasLostAgent ? TimeLeft - passed ?? timeForPass : null;
+        return TimeLeft <= TimeSpan.Zero && Daemon is null;
+    }
+
+    private static List<Problem> KeepLacking(IEnumerable<Problem?> apps) =>
+        [.. apps.OfType<Problem>().Where(app => app.Lack > 0)];
+
+    private static bool IsActive(Agent agent) =>
+        agent is { IsReachable: true, IsDeactivated: false };
+
+    private static bool HasOneOnEach(IEnumerable<ClusterTask> app, List<Agent> active)
+    {
+        var count = app.Count();
+        return count > 1 && count >= active.Count
+            && app.DistinctBy(task => task.Agent).Count() == count
+            && !active.Except(app.Select(task => task.Agent)).Any();
+    }
+
+    /// <summary>A task that has come back may have counted at the first KILL.</summary>
+    private bool IsPartOfScaleDown(ClusterTask task) => Upgrade.WasKilledWhileWell(task)
+        || (task is { IsKillAsked: true, IsReplaced: false }
+            && Shrinkage is not null && _scaledDown.ContainsKey(WorkLikeness.AppOf(task)));
+
+    private List<ClusterTask> FindWanted(string app) =>
+        _wanted.FindAll(task => WorkLikeness.AppOf(task) == app);
+
+    private Problem? FindLostAgents(string app)
+    {
+        var present = FindWanted(app);
+        var covered = present.Select(task => task.Agent).ToHashSet();
+        var before = _apps[app].Select(task => task.Agent).ToList();
+        var lost = before.Count(agent => !IsActive(agent) && !covered.Contains(agent));
+
+        // A new agent needs its task, too.
+        var expected = before.Count - lost + _agents.Where(IsActive).Except(before).Count();
+        return covered.Count < present.Count || expected == 0
+            ? null
+            : Describe(ProblemKind.DaemonLostAgent, app, expected);
+    }
+
+    private Problem? Describe(ProblemKind kind, string app, int least) =>
+        _apps[app].FirstOrDefault() is { } task
+            ? new(kind, task.Framework.Info.Name)
+            {
+                Found = Math.Max(least, FindWanted(app).Count(one => !one.IsReplaced)),
+                Expected = _apps[app].Count(),
+                Detail = AppCounts.TitleOf(app),
+                Guess = Guess.SameTasks,
+            }
+            : null;
+}

@@ -1,0 +1,27 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>What a framework has done with its services that may be a bug. It outlasts the
+/// recovery, since a test may ask for the verdict much later.</summary>
+internal sealed class KeptWeakness
+{
+    private Problem? _needlessKill;
+    private Problem? _daemon;
+
+    public void OnNeedlessKill(Problem harm) => _needlessKill = harm;
+
+    public void Follow(WorkComparison baseline) => _daemon = baseline.Fewer.Daemon ?? _daemon;
+
+    /// <param name="baseline">The present comparison; null if a condition decides in its place.
+    /// </param>
+    /// <returns>Null for nothing.</returns>
+    public Problem? Find(WorkComparison? baseline)
+    {
+        if (_needlessKill is not null)
+        {
+            // The key for replaced tasks would not let a new number of tasks pass.
+            return baseline?.NewNumber ?? _needlessKill;
+        }
+
+        return baseline is null ? null : baseline.Fewer.Daemon ?? _daemon;
+    }
+}

@@ -1,0 +1,56 @@
+namespace MesosMock.Tests.Judging;
+
+/// <summary>An app may have fewer tasks by design. Each such case stands beside its bug.</summary>
+[Trait(Tier.Name, Tier.Fast)]
+public sealed class FewerTasksTests
+{
+    private const string Pool = "launch web@a web@b web@c db@d; wait 20";
+    private const string Daemon = "launch log@a log@b log@c log@d; wait 20";
+    private const string Lose = "agents kill task:a --detect 1s";
+
+    [Theory]
+    [InlineData("fail a; launch web@e; kill b", "Weak FewerAfterKills")]
+    [InlineData("fail a; kill b", "Weak FewerAfterKills")]
+    [InlineData("fail a", "Fail WorkMissing")]
+    [InlineData("fail d; kill b", "Fail WorkMissing")]
+    [InlineData("disconnect; kill b; wait 8; fail a", "Fail WorkMissing")]
+    [InlineData("fail a; kill b c", "Fail WorkMissing")]
+    [InlineData("expect set replicas=4; fail a; launch web@e; kill b", "Fail WorkMissing")]
+    [InlineData("disconnect; kill b", "Weak FewerAfterKills")]
+    [InlineData("disconnect; kill b; launch web@e", "Fail HealthyTaskKilled")]
+    [InlineData("disconnect; kill b; wait 10; launch web@e", "Weak HealthyTaskKilled")]
+    [InlineData("disconnect; kill a b c d", "Fail HealthyTaskKilled")]
+    public void A_scale_down_is_weak_and_excuses_no_other_loss(string script, string expected)
+    {
+        var run = new ScriptedRun("timeout = '1m'").Play(Pool, script, "wait 100");
+
+        Assert.Equal(expected, run.Outcome);
+    }
+
+    [Theory]
+    [InlineData(Lose, "Weak DaemonLostAgent")]
+    [InlineData($"{Lose}; wait 10; launch log@e", "Pass")]
+    [InlineData($"{Lose}; fail b", "Fail WorkMissing")]
+    [InlineData($"{Lose}; agents add", "Fail WorkMissing")]
+    [InlineData($"expect set replicas=4; {Lose}", "Fail WorkMissing")]
+    [InlineData($"expect set unreachable_wait=5s; {Lose}", "Fail WorkMissing")]
+    [InlineData($"expect set timeout=never; {Lose}", "Open WorkMissing")]
+    [InlineData($"agents add; wait 10; {Lose}", "Fail WorkMissing")]
+    public void One_task_on_each_agent_need_not_move(string script, string expected)
+    {
+        var run = new ScriptedRun("timeout = '1m'").Play(Daemon, script, "wait 100");
+
+        Assert.Equal(expected, run.Outcome);
+    }
+
+    [Fact]
+    public void A_daemon_has_not_grown_when_its_agent_is_back_after_the_verdict()
+    {
+        var run = new ScriptedRun("timeout = '1m'")
+            .Play(Daemon, "agents partition task:a --detect 1s --return-after 1h; wait 40");
+
+        run.Play("heal; wait 30");
+
+        Assert.Equal("Pass", run.Outcome);
+    }
+}
