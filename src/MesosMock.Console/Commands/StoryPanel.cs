@@ -351,8 +351,16 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         entry.State == CheckState.Pass
         && (!isNewest || view.Now - entry.Story?.EndedAt >= FoldTime * view.Clock.Speed);
 
-    private VerdictLine VerdictOf(ActionStory story) =>
-        StoryText.VerdictOf(story) with { KeyHint = WaitKeys.Suggest(story, Context) };
+    private VerdictLine VerdictOf(ActionStory story)
+    {
+        var line = StoryText.VerdictOf(story) with { KeyHint = WaitKeys.Suggest(story, Context) };
+
+        // The demo's failures are known to be bugs.
+        var isDemo = Context.Sources.Demo is { IsFramework: true };
+        return !isDemo && ExpectationKeys.FindGuessedKey(story) is { } key
+            ? line with { Text = JudgementText.WithStatement(line.Text, key) }
+            : line;
+    }
 
     /// <summary>The story of a check, its verdict, and the next check.</summary>
     private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)

@@ -54,13 +54,15 @@ internal static class StoryText
         return new(StateOf(story), text, story.Countdown);
     }
 
-    /// <summary>The outcome with all that the line of the verdict leaves out.</summary>
-    public static ToneText DetailsOf(ActionStory story, ClusterView view)
+    /// <summary>The outcome with all that the line of the verdict leaves out; null if that is
+    /// nothing.</summary>
+    public static ToneText? DetailsOf(ActionStory story, ClusterView view)
     {
         var overlaps = StoryOverlaps.Describe(story, view) is { } others
             ? $"; overlaps with {others}"
             : "";
-        return ToneText.Of(Tone.Dim, $"    {story.End}{overlaps}");
+        var text = story.End + overlaps;
+        return text == story.Summary ? null : ToneText.Of(Tone.Dim, $"    {text}");
     }
 
     /// <summary>Chooses the story steps that fit on the screen: the cause, a crashed framework's

@@ -95,4 +95,17 @@ public sealed class ExpectationFormTests
         Assert.DoesNotContain(Hint, after);
         Assert.Matches("jobs: [1-9]", after);
     }
+
+    [Fact]
+    public void A_failure_by_a_guess_names_its_key_and_the_form_opens_there()
+    {
+        var console = new PlayedConsole(bug: Bug.KillsTasksWhenSubscribed);
+        console.Run.Act("frameworks disconnect all", 10);
+
+        var panel = console.Wait(1).Screen;
+        console.Press("V y e s Enter");
+
+        Assert.Matches(@"(?s)fail: .*killed a healthy task.*replaces_healthy_tasks", panel);
+        Assert.Equal(["expect set replaces_healthy_tasks=true"], console.Lines);
+    }
 }

@@ -22,7 +22,9 @@ public sealed class StoryToneTests
         Assert.Matches(@"◐ pending: 1 task still missing: work-\d; fails in 1:4[56]", before);
         Assert.DoesNotContain("fix your code", before);
         Assert.Equal([Tone.Changing, Tone.Failed], new[] { early, late }.Select(ToneOf));
-        Assert.Matches("✖ fail: 1 task still missing[^;]*\n.*your fix", console.Wait(0).Screen);
+        Assert.Matches(
+            "✖ fail: 1 task still missing[^;]*; if that is intended, set healthy.*\n.*your fix",
+            console.Wait(0).Screen);
     }
 
     [Fact]

@@ -28,9 +28,10 @@ internal static class ExpectationForm
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
         }
 
+        var newest = view.StoriesByLastAction is [.., var story] ? story : null;
         var offered = ExpectationKeys.HasLastingProblem(context)
             ? FrameworkDesign.TimeoutKey
-            : ExpectationKeys.FindDecidingKey(view);
+            : ExpectationKeys.FindDecidingKey(view) ?? ExpectationKeys.FindGuessedKey(newest);
         context.Open(new Form(Title, fields, texts => Send(rows, texts, context))
         {
             First = Math.Max(0, Array.FindIndex(rows, row => row.Key == offered)),

@@ -51,7 +51,10 @@ internal sealed class StoryPage(StoryEntry first, ConsoleContext context) : Page
         else if (_entry.Story is { } story)
         {
             lines.Add(_entry.Verdict.Whole);
-            lines.Add(StoryText.DetailsOf(story, view));
+            if (StoryText.DetailsOf(story, view) is { } details)
+            {
+                lines.Add(details);
+            }
         }
 
         return lines;

@@ -65,6 +65,11 @@ internal static class ExpectationKeys
         return isUnstated ? name : null;
     }
 
+    /// <returns>Null unless a story has failed by a guess that a key would replace.</returns>
+    public static string? FindGuessedKey(ActionStory? story) => story is { Verdict: Verdict.Fail }
+        ? JudgementText.AdviceOf(story.Judgement?.Problem)?.Key
+        : null;
+
     /// <summary>The hint for a user who would otherwise wait in vain, or get no clear verdict; null
     /// for none.</summary>
     public static ToneText? SuggestUrgently(ConsoleContext context)
