@@ -39,6 +39,8 @@ internal abstract class FlawedClient(
 
     protected double Now => master.Now.TotalSeconds;
 
+    protected double? SinceFirstAction => master.SinceFirstAction;
+
     protected bool IsHung => traits.HangsWhenBack && _isSubscribed && Subscriptions > 1;
 
     public void Tick()
