@@ -351,16 +351,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         entry.State == CheckState.Pass
         && (!isNewest || view.Now - entry.Story?.EndedAt >= FoldTime * view.Clock.Speed);
 
-    private VerdictLine VerdictOf(ActionStory story)
-    {
-        var line = StoryText.VerdictOf(story) with { KeyHint = WaitKeys.Suggest(story, Context) };
-
-        // The demo's failures are known to be bugs.
-        var isDemo = Context.Sources.Demo is { IsFramework: true };
-        return !isDemo && ExpectationKeys.FindGuessedKey(story) is { } key
-            ? line with { Text = JudgementText.WithStatement(line.Text, key) }
-            : line;
-    }
+    private VerdictLine VerdictOf(ActionStory story) =>
+        StoryText.VerdictOf(story) with { KeyHint = WaitKeys.Suggest(story, Context) };
 
     /// <summary>The story of a check, its verdict, and the next check.</summary>
     private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)
@@ -422,6 +414,15 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         ActionStory story, Instant now, Size room, bool isNewest)
     {
         var footer = _fitter.Fit(VerdictOf(story), room.Height - HeadLines);
+
+        // One step stays. The demo's failures are known to be bugs.
+        var hasRoom = room.Height - HeadLines - footer.Count > 1;
+        if (hasRoom && Context.Sources.Demo is not { IsFramework: true }
+            && ExpectationKeys.FindGuessedKey(story) is { } key)
+        {
+            footer.Add(ToneText.Of(Tone.Dim, $"    {JudgementText.IfIntended(key)}"));
+        }
+
         if (isNewest && ShowSuggestion() is { } suggestion)
         {
             footer.AddRange(suggestion.Wrap(room.Width, wrap));

@@ -139,7 +139,7 @@ internal sealed class ScenarioSteps(
             {
                 yield return Comment("To fail another number of tasks, set [framework] replicas.");
                 yield return Table(
-                    ("wait", $"count(task(state=RUNNING)) >= {count}"),
+                    ("wait", $"{CountOf("RUNNING")} >= {count}"),
                     ("within", SlowStartLimit ?? StartWithin));
             }
 

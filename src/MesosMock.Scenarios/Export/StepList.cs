@@ -203,7 +203,7 @@ internal sealed class StepList
 
         var sequence = action.Entry.Sequence;
         _written[sequence] = step;
-        step.Moment = MomentOf(action);
+        step.Moment = MomentOf(_stories.GetValueOrDefault(sequence));
         step.IsPreparation = _scope.IsPreparation(sequence);
         if (!step.IsPreparation)
         {
@@ -249,8 +249,8 @@ internal sealed class StepList
     private ActionStory? StoryOf(DoneAction action) =>
         action.Origin ?? _stories.GetValueOrDefault(action.Entry.Sequence);
 
-    private StoryMoment? MomentOf(DoneAction action) =>
-        StoryOf(action) is { } story && !_scope.Tested.HasOtherStart(story) ? story.Moment : null;
+    private StoryMoment? MomentOf(ActionStory? story) =>
+        story is not null && !_scope.Tested.HasOtherStart(story) ? story.Moment : null;
 
     /// <param name="action">The action that stands for the stop.</param>
     /// <param name="stop">The stop.</param>
@@ -268,7 +268,7 @@ internal sealed class StepList
         {
             Line = Step.Restart,
             Down = FindDowntime(action.Entry, back),
-            Moment = unheard is null ? null : MomentOf(unheard),
+            Moment = unheard is null ? null : MomentOf(StoryOf(unheard)),
             IsPreparation = unheard is null && _scope.IsPreparation(stop.Sequence),
         };
         step.Notes.Add("The framework was down. Delete this step if you had not stopped it.");

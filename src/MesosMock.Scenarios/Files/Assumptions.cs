@@ -17,6 +17,9 @@ internal sealed record Assumptions : JudgeSettings
 
     public override bool IsOneTest => true;
 
+    /// <summary>Every check builds on the one that breaks nothing.</summary>
+    public override bool HasRunUndisturbed => KnowsEndOfFailure;
+
     /// <summary>How long the framework may take to subscribe, if that is more than the scenario
     /// runner allows.</summary>
     public TimeSpan SubscribeTimeout { get; init; }

@@ -95,7 +95,6 @@ internal static class StoryCopies
     };
 
     private static StoryFramework CopyFramework(ViewCodec codec, StoryFramework? source) => new(
-        new(codec.Name(source?.Id.Value)),
         codec.Name(source?.Name),
         codec.Flag(source?.IsBlamed));
 
@@ -191,6 +190,7 @@ internal static class StoryCopies
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
         Labels = codec.List(source?.Labels, RecordCopies.CopyLabel),
         BeginsWithOwner = codec.Flag(source?.BeginsWithOwner),
+        Least = codec.Number(source?.Least),
     };
 
     public static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(

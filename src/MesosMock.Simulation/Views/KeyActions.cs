@@ -44,9 +44,13 @@ internal static class KeyActions
     /// states as the key.</summary>
     private static string FollowCapabilities(string line, Simulator simulator)
     {
+        if (!simulator.Ratios.FollowCapabilities)
+        {
+            return line;
+        }
+
         ActionLineParser.Parse(line, out var parsed);
-        if (!simulator.Ratios.FollowCapabilities
-            || parsed is not { Action.Info.Name: TaskAction.ForceName, Arguments: var given }
+        if (parsed is not { Action.Info.Name: TaskAction.ForceName, Arguments: var given }
             || given.Given.Contains(TaskAction.FollowCapabilities))
         {
             return line;

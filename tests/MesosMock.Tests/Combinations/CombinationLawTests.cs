@@ -146,6 +146,16 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
         Assert.Equal("Weak Pass Pass", $"{weak.Verdict} {again.Verdicts} {replay.Verdicts}");
     }
 
+    [Fact]
+    public async Task A_weak_story_of_a_second_framework_names_no_key()
+    {
+        var combination = "Story Nothing 4; Replicas 0 None 0, Daemon 0 None 0; 25 Kill 1 0";
+
+        var trial = await CombinationLaw.TryAsync(Combination.Parse(combination));
+
+        Assert.Matches("^second: logd has one .*may be its design", trial.Answers.Single().Text);
+    }
+
     private async Task AssertLawAsync(int first, int count)
     {
         var sweep = await Sweep.PlayAsync(first, count);

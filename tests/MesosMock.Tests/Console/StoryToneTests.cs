@@ -23,7 +23,7 @@ public sealed class StoryToneTests
         Assert.DoesNotContain("fix your code", before);
         Assert.Equal([Tone.Changing, Tone.Failed], new[] { early, late }.Select(ToneOf));
         Assert.Matches(
-            "✖ fail: 1 task still missing[^;]*; if that is intended, set healthy.*\n.*your fix",
+            "✖ fail: 1 task still missing[^;]*\n.*if that is intended, set healthy.*\n.*your fix",
             console.Wait(0).Screen);
     }
 

@@ -34,7 +34,6 @@ public sealed class FewerTasksTests
     [InlineData($"{Lose}; agents add", "Fail WorkMissing")]
     [InlineData($"expect set replicas=4; {Lose}", "Fail WorkMissing")]
     [InlineData($"expect set unreachable_wait=5s; {Lose}", "Fail WorkMissing")]
-    [InlineData($"expect set timeout=never; {Lose}", "Open WorkMissing")]
     [InlineData($"agents add; wait 10; {Lose}", "Fail WorkMissing")]
     public void One_task_on_each_agent_need_not_move(string script, string expected)
     {
@@ -49,8 +48,37 @@ public sealed class FewerTasksTests
         var run = new ScriptedRun("timeout = '1m'")
             .Play(Daemon, "agents partition task:a --detect 1s --return-after 1h; wait 40");
 
-        run.Play("heal; wait 30");
+        run.Play("heal; wait 8");
 
-        Assert.Equal("Pass", run.Outcome);
+        Assert.Equal("Weak DaemonLostAgent", run.Outcome);
+        Assert.NotNull(run.Story.EndedAt);
+    }
+
+    [Fact]
+    public void Without_a_time_limit_the_task_of_a_lost_agent_stays_missing()
+    {
+        var run = new ScriptedRun().Play(Daemon, "expect set timeout=never", Lose, "wait 300");
+
+        Assert.Equal(ProblemKind.WorkMissing, run.Story.Judgement?.Problem?.Kind);
+    }
+
+    [Fact]
+    public void The_advised_condition_counts_the_tasks_of_all_apps()
+    {
+        var run = new ScriptedRun().Play(Pool, "fail a; launch web@e; kill b; wait 40");
+
+        Assert.Contains("web shrank from 3 to 2 tasks", run.Story.End);
+        Assert.Contains("set healthy = \"count(task(state=RUNNING)) >= 3\"", run.Story.End);
+    }
+
+    [Fact]
+    public void A_further_action_does_not_excuse_a_new_version_after_a_broken_stream()
+    {
+        var run = new ScriptedRun().Play("launch web.1 web.2 db.3; wait 20; disconnect");
+
+        run.Play("launch web.4=v2; kill web.1; fail db.3; launch db.5 web.6=v2; kill web.2");
+        run.Play("wait 20");
+
+        Assert.Equal("Weak UpgradeBegun", ScriptedRun.OutcomeOf(run.Hand.Stories[0]));
     }
 }

@@ -102,7 +102,7 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData("launch web.4=v2", "Pass")]
-    [InlineData("", "Fail WorkMissing")]
+    [InlineData("", "Weak FewerAfterKills")]
     public void An_upgrade_may_kill_a_task_that_came_back_long_before(
         string launch, string expected) => AssertOutcome(
         expected,

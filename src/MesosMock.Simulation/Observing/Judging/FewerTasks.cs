@@ -13,17 +13,20 @@ internal sealed class FewerTasks
 
     // How many tasks an app has had since a KILL of a healthy one, or since its upgrade.
     private readonly Dictionary<string, (int Count, ProblemKind Kind)> _scaledDown = [];
-    private List<ClusterTask> _wanted;
+
+    // The services without a KILL at the last update, by app.
+    private ILookup<string, ClusterTask> _wanted;
     private bool _hasLostAgent;
 
     /// <param name="services">The services of the baseline.</param>
     /// <param name="agents">The cluster's list of agents, which may change.</param>
     public FewerTasks(List<ClusterTask> services, IEnumerable<Agent> agents)
     {
-        _wanted = services.FindAll(task => !task.IsKillAsked);
-        _apps = _wanted.DistinctBy(task => task.Replica).ToLookup(WorkLikeness.AppOf);
+        var wanted = services.FindAll(task => !task.IsKillAsked);
+        _wanted = wanted.ToLookup(WorkLikeness.AppOf);
+        _apps = wanted.DistinctBy(task => task.Replica).ToLookup(WorkLikeness.AppOf);
         _agents = agents;
-        var active = agents.Where(IsActive).ToList();
+        var active = wanted is [] ? [] : agents.Where(IsActive).ToList();
         _daemons = [.. _apps.Where(app => HasOneOnEach(app, active)).Select(app => app.Key)];
     }
 
@@ -50,16 +53,23 @@ internal sealed class FewerTasks
     /// <param name="isUpgrading">Whether an upgrade explains the KILLs.</param>
     public void Update(List<ClusterTask> present, bool isUpgrading)
     {
-        var killed = _wanted.FindAll(task => !isUpgrading && IsPartOfScaleDown(task));
-        _wanted = present.FindAll(task => !task.IsKillAsked);
-        foreach (var task in killed)
+        if (_apps.Count == 0)
         {
-            var app = WorkLikeness.AppOf(task);
-            var left = FindWanted(app).Count;
+            return;
+        }
+
+        var withKills = _wanted
+            .Where(app => !isUpgrading && app.Any(task => IsPartOfScaleDown(task, app.Key)))
+            .Select(app => app.Key)
+            .ToList();
+        _wanted = present.Where(task => !task.IsKillAsked).ToLookup(WorkLikeness.AppOf);
+        foreach (var app in withKills)
+        {
+            var left = _wanted[app].Count();
             _scaledDown[app] = (left, ProblemKind.FewerAfterKills);
 
             // A gang kills its other tasks to launch all of them again.
-            if (_wanted is [] || (left == 0 && !_apps[app].All(Upgrade.WasKilledWhileWell)))
+            if (_wanted.Count == 0 || (left == 0 && !_apps[app].All(Upgrade.WasKilledWhileWell)))
             {
                 _scaledDown.Remove(app);
             }
@@ -68,7 +78,7 @@ internal sealed class FewerTasks
         foreach (var (app, (count, kind)) in _scaledDown.ToList())
         {
             // A task that comes back is no sign that the framework wants one more.
-            var meant = FindWanted(app).Count(task => !NeedlessKills.HasComeBack(task));
+            var meant = _wanted[app].Count(task => !NeedlessKills.HasComeBack(task));
             _scaledDown[app] = (Math.Max(count, meant), kind);
         }
     }
@@ -85,10 +95,12 @@ internal sealed class FewerTasks
             : [];
         var byKills = scaledDown.Sum(app => app.Lack);
         var byBoth = byKills + daemons.Sum(app => app.Lack);
-        Shrinkage = scaledDown.FirstOrDefault();
-        _hasLostAgent = daemons is not [];
-        Daemon = TimeLeft <= TimeSpan.Zero ? daemons.FirstOrDefault() : null;
-        PossibleDaemon = Daemon is null && lack <= byBoth ? daemons.FirstOrDefault() : null;
+        var all = _apps.Sum(app => app.Count());
+        var daemon = FirstOf(daemons, least: all - byBoth);
+        Shrinkage = FirstOf(scaledDown, least: all - byBoth);
+        _hasLostAgent = daemon is not null;
+        Daemon = TimeLeft <= TimeSpan.Zero ? daemon : null;
+        PossibleDaemon = Daemon is null && lack <= byBoth ? daemon : null;
         return Daemon is null ? byKills : byBoth;
     }
 
@@ -102,6 +114,9 @@ internal sealed class FewerTasks
         TimeLeft = _hasLostAgent ? TimeLeft - passed ?? timeForPass : null;
         return TimeLeft <= TimeSpan.Zero && Daemon is null;
     }
+
+    private static Problem? FirstOf(List<Problem> apps, int least) =>
+        apps is [var first, ..] ? first with { Least = least } : null;
 
     private static List<Problem> KeepLacking(IEnumerable<Problem?> apps) =>
         [.. apps.OfType<Problem>().Where(app => app.Lack > 0)];
@@ -118,16 +133,13 @@ internal sealed class FewerTasks
     }
 
     /// <summary>A task that has come back may have counted at the first KILL.</summary>
-    private bool IsPartOfScaleDown(ClusterTask task) => Upgrade.WasKilledWhileWell(task)
+    private bool IsPartOfScaleDown(ClusterTask task, string app) => Upgrade.WasKilledWhileWell(task)
         || (task is { IsKillAsked: true, IsReplaced: false }
-            && Shrinkage is not null && _scaledDown.ContainsKey(WorkLikeness.AppOf(task)));
-
-    private List<ClusterTask> FindWanted(string app) =>
-        _wanted.FindAll(task => WorkLikeness.AppOf(task) == app);
+            && Shrinkage is not null && _scaledDown.ContainsKey(app));
 
     private Problem? FindLostAgents(string app)
     {
-        var present = FindWanted(app);
+        var present = _wanted[app].ToList();
         var covered = present.Select(task => task.Agent).ToHashSet();
         var before = _apps[app].Select(task => task.Agent).ToList();
         var lost = before.Count(agent => !IsActive(agent) && !covered.Contains(agent));
@@ -143,7 +155,7 @@ internal sealed class FewerTasks
         _apps[app].FirstOrDefault() is { } task
             ? new(kind, task.Framework.Info.Name)
             {
-                Found = Math.Max(least, FindWanted(app).Count(one => !one.IsReplaced)),
+                Found = Math.Max(least, _wanted[app].Count(one => !one.IsReplaced)),
                 Expected = _apps[app].Count(),
                 Detail = AppCounts.TitleOf(app),
                 Guess = Guess.SameTasks,

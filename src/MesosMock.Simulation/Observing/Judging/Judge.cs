@@ -509,7 +509,7 @@ internal sealed class Judge
 
         workload.TakesCensus = TakesCensus;
         workload.Baseline.ForbidsMore = Expected.CountsServices;
-        workload.Baseline.IsProven = Expected.Replicas is not null;
+        workload.Baseline.IsProven = Expected.HasRunUndisturbed;
         workload.Baseline.ReplacesUnreachable = Design.UnreachableWait is not null;
         FollowUpgrades(workload.Baseline);
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);

@@ -89,6 +89,10 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// </summary>
     public bool BeginsWithOwner { get; init; }
 
+    /// <summary>How many services the whole framework runs at least if an app's new number is
+    /// intended; 0 for other problems.</summary>
+    public int Least { get; init; }
+
     /// <summary>How many tasks are missing, if that is the problem.</summary>
     public int Lack => Tasks is [] ? (int)(Expected - Found) : Tasks.Count;
 
@@ -155,7 +159,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// null for none.</summary>
     public string? DecidingKey => Guess switch
     {
-        _ when Kind == ProblemKind.ReplacementUncertain || IsOfNumber => FrameworkDesign.HealthyKey,
+        Guess.SameTasks when Kind == ProblemKind.ReplacementUncertain || IsOfNumber =>
+            FrameworkDesign.HealthyKey,
         _ when Kind is ProblemKind.CopyLasted or ProblemKind.JobRetriedLate =>
             FrameworkDesign.TimeoutKey,
         Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,

@@ -76,15 +76,15 @@ internal static class JudgementText
     /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
     public static string OfWeakness(Problem weakness) => weakness switch
     {
-        { IsOfNumber: true } => WithStatement(Of(weakness), AllowNumberOf(weakness).Line),
-        { DecidingKey: { } key } => WithStatement(Of(weakness), key),
+        { IsOfNumber: true, DecidingKey: not null } =>
+            $"{Of(weakness)}; {IfIntended(AllowNumberOf(weakness).Line)}",
+        { DecidingKey: { } key } => $"{Of(weakness)}; {IfIntended(key)}",
         { Kind: ProblemKind.CopyNotKilled } => Of(weakness),
         _ => $"{Of(weakness)}; that may be its design",
     };
 
-    /// <summary>Adds to a verdict's reason what would replace the guess behind it.</summary>
-    public static string WithStatement(string reason, string statement) =>
-        $"{reason}; if that is intended, set {statement}";
+    /// <summary>Names what would replace the guess behind a verdict.</summary>
+    public static string IfIntended(string statement) => $"if that is intended, set {statement}";
 
     /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>
     public static string Join(string sentence, IEnumerable<string> clauses) =>
@@ -293,8 +293,8 @@ internal static class JudgementText
 
     private static Advice AllowNumberOf(Problem problem)
     {
-        var least = Math.Max(1, Math.Min(problem.Found, problem.Expected));
-        var condition = $"\"count(task(state=RUNNING)) >= {least}\"";
+        var least = problem.IsOfNumber ? problem.Least : Math.Min(problem.Found, problem.Expected);
+        var condition = $"\"count(task(state=RUNNING)) >= {Math.Max(1, least)}\"";
         return new("wants the same tasks again", FrameworkDesign.HealthyKey, condition);
     }
 }

@@ -392,6 +392,11 @@ internal sealed class Judges(Simulator simulator)
 
         // A story shows a recovery at once, and is opened again by the failure's next step.
         var judgement = decision.SoFar ?? decision.Judgement;
+        if (watched.Judge.Expected.IsBystander)
+        {
+            judgement = Verdicts.WithoutGuesses(judgement);
+        }
+
         watched.IsLate = decision.IsLate;
         watched.HasFailed = judgement.Verdict == Verdict.Fail;
         if (watched.HasFailed)

@@ -19,7 +19,8 @@ internal sealed class KeptWeakness
         if (_needlessKill is not null)
         {
             // The key for replaced tasks would not let a new number of tasks pass.
-            return baseline?.NewNumber ?? _needlessKill;
+            var isUpgrade = _needlessKill.Kind == ProblemKind.UpgradeBegun;
+            return isUpgrade ? _needlessKill : baseline?.NewNumber ?? _needlessKill;
         }
 
         return baseline is null ? null : baseline.Fewer.Daemon ?? _daemon;

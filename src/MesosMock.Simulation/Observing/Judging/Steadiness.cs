@@ -63,6 +63,10 @@ internal record JudgeSettings
     /// </summary>
     public virtual bool IsOneTest => false;
 
+    /// <summary>Whether a run without failures has shown that the framework changes nothing by
+    /// itself.</summary>
+    public virtual bool HasRunUndisturbed => false;
+
     /// <summary>Whether the caller is finding out how many services the framework keeps, so that
     /// any further one is a problem.</summary>
     public bool CountsServices { get; init; }

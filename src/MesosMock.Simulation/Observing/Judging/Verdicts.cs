@@ -102,6 +102,14 @@ internal static class Verdicts
 
     /// <param name="pass">The judgement so far.</param>
     /// <param name="weakness">Null if the recovery was only slow.</param>
+    /// <summary>No key of <c>[framework]</c> applies to a bystander, so its verdict names none.
+    /// </summary>
+    public static Judgement WithoutGuesses(Judgement judgement) => judgement with
+    {
+        Problem = judgement.Problem is { } problem ? problem with { Guess = Guess.None } : null,
+        Weakness = judgement.Weakness is { } weak ? weak with { Guess = Guess.None } : null,
+    };
+
     public static Judgement Weaken(Judgement pass, Problem? weakness) =>
         pass with { Verdict = Verdict.Weak, Weakness = weakness };
 

@@ -74,8 +74,7 @@ internal sealed class WorkComparison
     /// <summary>Whether the user has stated <see cref="Replicas"/>.</summary>
     public bool IsStated { get; set; }
 
-    /// <summary>Whether an earlier run without failures has shown that the framework changes
-    /// nothing by itself.</summary>
+    /// <inheritdoc cref="JudgeSettings.HasRunUndisturbed"/>
     public bool IsProven { get; set; }
 
     /// <summary>Whether the user has stated when the framework replaces an unreachable task. A
@@ -400,7 +399,9 @@ internal sealed class WorkComparison
     private Problem? FindGrowth(TaskSurvey tasks)
     {
         var leaving = Services.FindAll(task => task.KillAskedAt <= _takenAt);
-        return _apps.FindGrowth([.. Services.Except(leaving)], [.. tasks.Services.Except(leaving)]);
+        var grown =
+            _apps.FindGrowth([.. Services.Except(leaving)], [.. tasks.Services.Except(leaving)]);
+        return grown is null ? null : grown with { Least = Replicas };
     }
 
     /// <summary>Looks for lost services although enough tasks run. Where a new task may be the

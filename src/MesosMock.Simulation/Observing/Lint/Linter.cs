@@ -194,7 +194,7 @@ public sealed class Linter
 
         var known = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
         var takesOver = known is { IsConnected: true };
-        if (known?.StreamId is { } old && HasSubscribedClosed(old))
+        if (known?.StreamId is { } old && HasClientClosed(old))
         {
             // The client has closed its old stream before the master noticed, so it never reads the
             // failover ERROR there.
@@ -206,7 +206,7 @@ public sealed class Linter
         // does not see two live frameworks with one name.
         foreach (var namesake in name.Frameworks)
         {
-            if (known is null && namesake.Stream is { } stream && HasSubscribedClosed(stream.Id))
+            if (known is null && namesake.Stream is { } stream && HasClientClosed(stream.Id))
             {
                 OnEnded(stream.Id, entry, isByClient: true);
             }
@@ -369,7 +369,7 @@ public sealed class Linter
         }
     }
 
-    private bool HasSubscribedClosed(string streamId) =>
+    private bool HasClientClosed(string streamId) =>
         _streams.ContainsKey(streamId)
         && IsClosedByClient is not null
         && IsClosedByClient(streamId);

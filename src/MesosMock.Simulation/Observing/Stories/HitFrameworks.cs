@@ -4,10 +4,9 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>A framework that a story's failure has hit.</summary>
-/// <param name="Id">Its newest id that the story has seen.</param>
 /// <param name="Name">Its name.</param>
 /// <param name="IsBlamed">Whether the story fails, is weak, or still waits because of it.</param>
-internal sealed record StoryFramework(FrameworkId Id, string Name, bool IsBlamed);
+internal sealed record StoryFramework(string Name, bool IsBlamed);
 
 /// <summary>The frameworks that one story's failure has hit; the story is about them. They are
 /// known by name, as in the journal, so one that comes back under a new id is still among them.
@@ -218,7 +217,6 @@ internal sealed class HitFrameworks(Simulator simulator)
         return
         [
             .. _hit.Select(pair => new StoryFramework(
-                pair.Value.Framework.Id,
                 TextLengths.Clip(pair.Value.Framework.Info.Name, StorySteps.KeptCharactersMax),
                 keys.Contains(pair.Key) || (verdict == Verdict.Weak && pair.Value.WasWeak))),
         ];

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
-/// <summary>Gives the judges their baselines just before a failure, unless an earlier one goes
-/// on, or the frameworks are still recovering from it.</summary>
+/// <summary>Gives the judges their baselines just before a failure, unless an earlier one has a
+/// planned step, or the frameworks are still recovering from it.</summary>
 internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulator simulator)
 {
     /// <param name="action">The action; null for a failure of the configuration or an
@@ -10,6 +10,11 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
     {
         var servesWaits = action is not null || stories.IsActionUndecided;
         judges.ServesWaits |= servesWaits;
+
+        // A judge forgets at the next action that a healthy task was replaced.
+        stories.Undecided
+            .FindAll(one => one.End.Weakness is { IsOfHealthyTask: true } or { IsOfNumber: true })
+            .ForEach(story => story.End.RuleOutPass());
         if (stories.Followed.Exists(story => story.End.Problem is not null))
         {
             return;

@@ -87,7 +87,7 @@ internal sealed record TestedChoice(string? Name, IReadOnlyList<string> Others)
     {
         var problem = story.Judgement?.Problem ?? story.Judgement?.Weakness;
         return story.Frameworks.Where(hit => hit.IsBlamed).Select(hit => hit.Name)
-            .Append(problem?.Framework)
+            .Append(story.Frameworks is [] ? problem?.Framework : null)
             .OfType<string>()
             .Where(name => name is not "");
     }
