@@ -42,7 +42,7 @@ public static partial class FaultPage
         | `skip` | number of opportunities to skip first |
         | `max` | maximum number of firings |
         | `cooldown` | pause after each firing |
-        | `for` | time after which the rule heals; a fault's own `for` is `parameters.for` |
+        | `for` | time after which the rule ends; a fault's own `for` is `parameters.for` |
         | `dry_run` | only write to the journal, and break nothing |
         | `armed` | `false` waits until you arm or fire the rule |
 
@@ -50,11 +50,11 @@ public static partial class FaultPage
         - With the modes `one`, `1` and `all`, a passive fault takes every opportunity; `max = 1`
           makes it fire once. With `3` or `30%` it affects only that many targets.
         - A fault's own `for` defaults to that of its rule, unless the rule has `every`. If the rule
-          would heal before its `at` or `then`, a line is refused and a file gets a warning.
+          would end before its `at` or `then`, a line is refused and a file gets a warning.
         - The [seed](../SEEDS.md#seeds) decides when a rule fires; call order and other rules
           don't.
         - A changed rule also applies to open streams.
-        - Healing stops a fault. *Undo* in an entry says what happens to the fault's effects.
+        - `fault heal` ends a fault. *Undo* in an entry says what then happens to its effects.
         - *To survive* ends with its sources: issues on GitHub, or files of Apache Mesos.
         - A task's *successors* are its replacements, and later tasks with a name that only it had.
         - "(TASK_LOST)" after a state is what a framework without PARTITION_AWARE gets instead.
