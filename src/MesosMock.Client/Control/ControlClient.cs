@@ -394,16 +394,39 @@ public sealed class ControlClient : IDisposable
     internal async Task<ControlResponse> SendAsync(
         string route, JsonObject? body, CancellationToken cancellationToken)
     {
-        using var response = await RequestAsync(
-            route, body, HttpCompletionOption.ResponseContentRead, cancellationToken)
-            .ConfigureAwait(false);
-        return await ReadAsync(response, cancellationToken).ConfigureAwait(false);
+        if (body is not null && Session is { WaitsOutRefusals: true })
+        {
+            // Behind a proxy, only a GET can wait for a closed port.
+            var greeting = await SendAsync("connect", body: null, cancellationToken)
+                .ConfigureAwait(false);
+            if (greeting.Status == (int)HttpStatusCode.BadGateway)
+            {
+                return greeting;
+            }
+        }
+
+        var acts = LostAnswerException.Acts(route, body);
+        try
+        {
+            using var response = await RequestAsync(
+                route, body, HttpCompletionOption.ResponseContentRead, cancellationToken)
+                .ConfigureAwait(false);
+            var answer = await ReadAsync(response, cancellationToken).ConfigureAwait(false);
+            return answer with { IsToAction = acts };
+        }
+        catch (Exception error) when (acts && LostAnswerException.MayHaveArrived(error))
+        {
+            // Callers may catch an AccessException for its advice on TLS.
+            var lost = new LostAnswerException(_root, error);
+            throw error is AccessException ? new AccessException(lost.Message, lost) : lost;
+        }
     }
 
     /// <summary>Says that an answer has come from another server.</summary>
-    internal string DescribeForeign(int status) =>
-        $"HTTP {status} from {MockAddress.WithoutUser(_root.AbsoluteUri)} is not an answer of "
-        + "mesosmock; a proxy is the likely cause: check its path and its time limits";
+    internal string DescribeForeign(ControlResponse response) =>
+        (response.IsInDoubt ? LostAnswerException.InDoubt : "")
+        + $"HTTP {response.Status} from {MockAddress.WithoutUser(_root.AbsoluteUri)} is not an "
+        + "answer of mesosmock; a proxy is the likely cause: check its path and its time limits";
 
     /// <summary>Sends a GET whose body the caller reads as a stream.</summary>
     internal Task<HttpResponseMessage> OpenAsync(
@@ -434,7 +457,8 @@ public sealed class ControlClient : IDisposable
         return await SendToRootAsync().ConfigureAwait(false);
 
         async Task<HttpResponseMessage> SendToRootAsync() => Session is { } session
-            ? await session.SendAsync(SendOnceAsync, cancellation).ConfigureAwait(false)
+            ? await session.SendAsync(SendOnceAsync, isGet: body is null, cancellation)
+                .ConfigureAwait(false)
             : await SendOnceAsync(cluster: null).ConfigureAwait(false);
 
         async Task<HttpResponseMessage> SendOnceAsync(string? cluster)
@@ -506,7 +530,7 @@ public sealed class ControlClient : IDisposable
     }
 
     private ControlException RefusalOf(ControlResponse response) => response.Refusal
-        ?? new ControlException(response.Status, DescribeForeign(response.Status), nearest: []);
+        ?? new ControlException(response.Status, DescribeForeign(response), nearest: []);
 
     private static string QueryOf(params (string Name, string? Value)[] parts)
     {

@@ -47,7 +47,13 @@ internal sealed partial class ControlJson : JsonSerializerContext
 /// <param name="Denial">For a 401, its cause and what to do; else null.</param>
 internal sealed record ControlResponse(int Status, string Text, string? Denial)
 {
+    /// <summary>Whether the request was one that changes the cluster.</summary>
+    public bool IsToAction { get; init; }
+
     public bool IsGood => Status == 200;
+
+    /// <summary>Whether a proxy has answered an action that it may have passed on.</summary>
+    public bool IsInDoubt => IsToAction && Status >= 500 && Refusal is null;
 
     /// <summary>Whether the body begins like JSON of the control API, and not like a page.
     /// </summary>
@@ -58,6 +64,9 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
     public ControlException? Refusal => (Denial, Error) switch
     {
         ({ } denial, _) => new(Status, denial, nearest: []),
+
+        // Only a proxy has these statuses, and its page may be JSON with an error, too.
+        _ when Status is 502 or 504 => null,
         (_, { Error: { } message } error) => new(Status, message, error.Nearest ?? [])
         {
             ShownMessage = error.ShownError,

@@ -87,7 +87,7 @@ internal static partial class MockAddress
     /// <summary>Error message for a mock that does not answer.</summary>
     public static string Describe(Uri address, HttpRequestException error)
     {
-        if (error is AccessException)
+        if (error is AccessException or LostAnswerException)
         {
             return $"mesosmock: {error.Message}";
         }

@@ -23,15 +23,18 @@ internal sealed class TestSession(TimeProvider time)
         error.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused };
 
     /// <param name="send">Sends the request once, given the cluster's id if that is known.</param>
+    /// <param name="isGet">Whether the request may reach the mock twice.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
     public async Task<HttpResponseMessage> SendAsync(
-        Func<string?, Task<HttpResponseMessage>> send, CancellationToken cancellationToken)
+        Func<string?, Task<HttpResponseMessage>> send,
+        bool isGet,
+        CancellationToken cancellationToken)
     {
         var start = time.GetTimestamp();
         while (true)
         {
             var mayRetry = WaitsOutRefusals && time.GetElapsedTime(start) < RefusalTimeMax;
-            if (await TrySendAsync(send, mayRetry).ConfigureAwait(false) is { } response)
+            if (await TrySendAsync(send, isGet, mayRetry).ConfigureAwait(false) is { } response)
             {
                 return response;
             }
@@ -40,9 +43,9 @@ internal sealed class TestSession(TimeProvider time)
         }
     }
 
-    /// <returns>Null if the request has not reached the mock, and is to be sent again.</returns>
+    /// <returns>Null if the request is to be sent again.</returns>
     private async Task<HttpResponseMessage?> TrySendAsync(
-        Func<string?, Task<HttpResponseMessage>> send, bool mayRetry)
+        Func<string?, Task<HttpResponseMessage>> send, bool isGet, bool mayRetry)
     {
         HttpResponseMessage response;
         try
@@ -54,8 +57,8 @@ internal sealed class TestSession(TimeProvider time)
             return null;
         }
 
-        // A proxy gives this status for a refused connection, and the mock never does.
-        if (mayRetry && response.StatusCode == HttpStatusCode.BadGateway)
+        // A proxy gives this status for a refused connection, but also if it has lost the answer.
+        if (mayRetry && isGet && response.StatusCode == HttpStatusCode.BadGateway)
         {
             response.Dispose();
             return null;

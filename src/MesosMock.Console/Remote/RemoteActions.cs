@@ -12,8 +12,8 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
 {
     public IReadOnlyList<string> Known { get; set; } = [];
 
-    /// <summary>Runs an action line on the remote mock. If the mock does not answer, the action
-    /// counts as refused. The sentences of an older mock are shown as they come.</summary>
+    /// <summary>Runs an action line on the remote mock. If the mock does not answer, a refusal
+    /// says so. The sentences of an older mock are shown as they come.</summary>
     public async Task<CallReply> ActAsync(
         string line, bool isTyped, CancellationToken cancellation)
     {

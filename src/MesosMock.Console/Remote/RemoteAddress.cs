@@ -1,3 +1,5 @@
+using MesosMock.Client.Control;
+
 namespace MesosMock.Console.Remote;
 
 /// <summary>The address of a remote mock, as error messages show it.</summary>
@@ -7,10 +9,11 @@ internal sealed class RemoteAddress(Uri url)
 
     public bool IsHttps { get; } = url.Scheme == Uri.UriSchemeHttps;
 
-    /// <summary>Says why a request failed. Only a TLS error has a useful message.
-    /// </summary>
+    /// <summary>Says why a request failed. Only a TLS error and a lost answer have a useful
+    /// message.</summary>
     public string Explain(Exception error) =>
-        error is HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }
+        error is LostAnswerException or { InnerException: LostAnswerException }
+            or HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError }
             ? error.Message
             : $"{Text} does not answer";
 }

@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace MesosMock.CommandLine;
 
 internal sealed record CtlPrinter(
-    CommandContext Context, bool IsJson, Func<int, string> DescribeForeign)
+    CommandContext Context, bool IsJson, Func<ControlResponse, string> DescribeForeign)
 {
     /// <summary>The number of journal entries that the control API sends if no limit is
     /// given.</summary>
@@ -163,7 +163,7 @@ internal sealed record CtlPrinter(
     private int PrintWith(ControlResponse answer, Action<JsonElement> print)
     {
         var isOurs = answer.IsObject || answer is { IsGood: true, Text: "" };
-        if (IsJson && isOurs)
+        if (IsJson && isOurs && !answer.IsInDoubt)
         {
             Context.Output.WriteLine(answer.Text.TrimEnd('\n'));
             var isLineOfScript = Place != CommandLineProgram.Name;
@@ -196,7 +196,7 @@ internal sealed record CtlPrinter(
         catch (Exception error) when (error is JsonException or KeyNotFoundException)
         {
             // Another server, or a mock without a control API, listens at this address.
-            Context.Error.WriteLine($"{Place}: {DescribeForeign(answer.Status)}");
+            Context.Error.WriteLine($"{Place}: {DescribeForeign(answer)}");
         }
 
         return ExitCodes.Refused;
