@@ -1,8 +1,9 @@
-"""proxy.py PID URL [--late] [ROUTE STATUS BODY]...: a proxy for cases.json.
+"""proxy.py PID URL [--late] [--pass] [ROUTE STATUS BODY]...: a proxy for cases.json.
 
 It prints its address, and serves the mock at URL below /b until the process PID ends. Each triple
 replaces one answer of a route; the status 0 closes the connection. With --late, the port refuses
-connections for a second.
+connections for a second. With --pass, the mock still gets a request whose answer is replaced. As
+nginx does, the proxy answers 502 if the mock refuses the connection.
 """
 
 import http.client
@@ -16,7 +17,8 @@ PREFIX = "/b"
 
 pid, url, *words = sys.argv[1:]
 is_late = "--late" in words
-words = [word for word in words if word != "--late"]
+passes_all = "--pass" in words
+words = [word for word in words if word not in ("--late", "--pass")]
 replacements = list(zip(words[::3], words[1::3], words[2::3]))
 
 
@@ -31,17 +33,25 @@ class Handler(BaseHTTPRequestHandler):
             route, status, text = replacement
             if urlsplit(self.path).path.endswith(f"/{route}"):
                 replacements.remove(replacement)
+                if passes_all:
+                    self.ask_mock(body)
                 self.answer(int(status), [], text.encode())
                 return
 
-        mock = http.client.HTTPConnection(urlsplit(url).netloc)
-        mock.request(self.command, self.path.removeprefix(PREFIX), body, dict(self.headers))
-        response = mock.getresponse()
-        headers = [pair for pair in response.getheaders() if pair[0].startswith("MesosMock-")]
-        self.answer(response.status, headers, response.read())
+        self.answer(*self.ask_mock(body))
 
     def do_POST(self) -> None:
         self.do_GET()
+
+    def ask_mock(self, body: bytes) -> tuple[int, list[tuple[str, str]], bytes]:
+        mock = http.client.HTTPConnection(urlsplit(url).netloc)
+        try:
+            mock.request(self.command, self.path.removeprefix(PREFIX), body, dict(self.headers))
+            response = mock.getresponse()
+        except ConnectionError:
+            return 502, [], b"<h1>Bad Gateway"
+        headers = [pair for pair in response.getheaders() if pair[0].startswith("MesosMock-")]
+        return response.status, headers, response.read()
 
     def answer(self, status: int, headers: list[tuple[str, str]], body: bytes) -> None:
         if status == 0:

@@ -9,6 +9,10 @@ namespace MesosMock.SystemTests.Bindings;
 [LongTests]
 public sealed class BindingTests
 {
+    // This case of 0.11.0 expects that an action is repeated, which could run it twice.
+    private const string RepeatsAnAction =
+        "connect waits for a port that refuses at first, and a call for a proxy's 502";
+
     internal static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
 
     [Fact]
@@ -57,7 +61,8 @@ public sealed class BindingTests
                 from binding in Binding.All
                 where binding.Name != "java"
                 let earlier = binding.WithTestsOf(release)
-                let cases = ChooseCases(earlier, "tests", played).Where(one => !one.RunsSample)
+                let cases = ChooseCases(earlier, "tests", played)
+                    .Where(one => !one.RunsSample && one.Name != RepeatsAnAction)
                 select FindProblemsAsync(earlier, [.. cases]));
         }
     }
