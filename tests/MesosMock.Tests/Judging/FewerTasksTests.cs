@@ -81,4 +81,34 @@ public sealed class FewerTasksTests
 
         Assert.Equal("Weak UpgradeBegun", ScriptedRun.OutcomeOf(run.Hand.Stories[0]));
     }
+
+    [Theory]
+    [InlineData("launch web@g", "Weak AppGrown")]
+    [InlineData("launch db@g", "Weak DaemonLostAgent")]
+    [InlineData("kill f", "Weak FewerAfterKills")]
+    [InlineData("wait 30; kill f", "Weak FewerAfterKills")]
+    [InlineData("fail f", "Fail WorkMissing")]
+    public void A_daemon_neither_fails_for_another_app_nor_hides_it(string script, string expected)
+    {
+        var run = new ScriptedRun("timeout = '1m'").Play(Daemon, "launch web@e web@f; wait 50");
+        var idle = run.Framework.Tasks.GroupBy(task => task.Agent).First(one => one.Count() == 1);
+
+        run.Play($"agents partition task:{idle.Single().Id.Value} --detect 1s; wait 3", script);
+
+        Assert.Equal(expected, run.Play("wait 150").Outcome);
+    }
+
+    [Fact]
+    public void A_daemon_beside_another_app_has_not_grown_when_its_agent_is_back()
+    {
+        var run = new ScriptedRun("timeout = '1m'").Play(Daemon, "launch web@e web@f; wait 50");
+        var idle = run.Framework.Tasks.GroupBy(task => task.Agent).First(one => one.Count() == 1);
+        var task = idle.Single().Id.Value;
+
+        run.Play($"agents partition task:{task} --detect 1s --return-after 1h; wait 40");
+        run.Play("heal; wait 8");
+
+        Assert.Equal("Weak DaemonLostAgent", run.Outcome);
+        Assert.NotNull(run.Story.EndedAt);
+    }
 }

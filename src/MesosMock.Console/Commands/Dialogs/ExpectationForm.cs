@@ -20,7 +20,12 @@ internal static class ExpectationForm
             return;
         }
 
-        Row[] rows = [.. MainRowsOf(expectation, view), .. FurtherRowsOf(expectation.Stated)];
+        var newest = view.StoriesByLastAction is [.., var story] ? story : null;
+        Row[] rows =
+        [
+            .. MainRowsOf(expectation, view),
+            .. FurtherRowsOf(expectation.Stated, newest?.Judgement?.Weakness),
+        ];
 
         List<FormField> fields = [.. rows.Select(row => row.Field with { Help = HelpOf(row) })];
         if (view.Options.HasFile)
@@ -28,7 +33,6 @@ internal static class ExpectationForm
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
         }
 
-        var newest = view.StoriesByLastAction is [.., var story] ? story : null;
         var offered = ExpectationKeys.HasLastingProblem(context)
             ? FrameworkDesign.TimeoutKey
             : ExpectationKeys.FindDecidingKey(view) ?? ExpectationKeys.FindGuessedKey(newest);
@@ -92,11 +96,13 @@ internal static class ExpectationForm
         ];
     }
 
-    private static Row[] FurtherRowsOf(FrameworkDesign stated) =>
+    private static Row[] FurtherRowsOf(FrameworkDesign stated, Problem? weakness) =>
     [
         new(FrameworkDesign.HealthyKey, new(
             "healthy when (expression)",
-            "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
+            weakness is { IsOfNumber: true, DecidingKey: not null }
+                ? $"the weak story would pass with {JudgementText.AllowNumberOf(weakness).Value}"
+                : "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
             stated.Healthy ?? NotStated)),
         new(FrameworkDesign.ReplacesHealthyTasksKey, new(
             "may replace healthy tasks",

@@ -23,23 +23,32 @@ internal sealed class AppCounts
 
     /// <param name="before">The services of the baseline.</param>
     /// <param name="present">The live services.</param>
+    /// <param name="since">The time of the baseline. Tasks that were being killed then do not
+    /// count.</param>
+    /// <param name="followsAgents">Whether new agents explain an app's further tasks.</param>
     /// <returns>The first app that has more tasks than before; null for none.</returns>
-    public Problem? FindGrowth(List<ClusterTask> before, List<ClusterTask> present)
+    public Problem? FindGrowth(
+        List<ClusterTask> before,
+        List<ClusterTask> present,
+        Instant since,
+        Predicate<string> followsAgents)
     {
-        var earlier = before.ToLookup(WorkLikeness.AppOf);
-        var apps = present.GroupBy(WorkLikeness.AppOf).ToList();
+        var leaving = before.FindAll(task => task.KillAskedAt <= since);
+        var earlier = before.Except(leaving).ToLookup(WorkLikeness.AppOf);
+        var apps = present.Except(leaving).GroupBy(WorkLikeness.AppOf).ToList();
         _newApps.UnionWith(apps.Select(app => app.Key).Where(app => !earlier.Contains(app)));
         foreach (var app in apps.Where(app => earlier.Contains(app.Key)))
         {
             var mayBeStarting = _newApps.Contains(app.Key)
                 && !app.Any(task => task.Replaces is { IsCertain: true });
             var countBefore = earlier[app.Key].Count();
-            if (app.Count() > countBefore && !mayBeStarting)
+            if (app.Count() > countBefore && !mayBeStarting && !followsAgents(app.Key))
             {
                 return new(ProblemKind.AppGrown, app.First().Framework.Info.Name)
                 {
                     Found = app.Count(),
                     Expected = countBefore,
+                    Least = before.Count - leaving.Count,
                     Detail = TitleOf(app.Key),
                     Guess = Guess.SameTasks,
                 };

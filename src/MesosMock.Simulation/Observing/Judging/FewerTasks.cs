@@ -9,7 +9,7 @@ internal sealed class FewerTasks
     private readonly IEnumerable<Agent> _agents;
 
     // The apps that had one task on each agent.
-    private readonly List<string> _daemons;
+    private readonly HashSet<string> _daemons;
 
     // How many tasks an app has had since a KILL of a healthy one, or since its upgrade.
     private readonly Dictionary<string, (int Count, ProblemKind Kind)> _scaledDown = [];
@@ -83,19 +83,35 @@ internal sealed class FewerTasks
         }
     }
 
-    /// <param name="lack">How many tasks the framework lacks.</param>
+    /// <summary>Whether an app had one task on each agent, and has that on today's agents.
+    /// </summary>
+    public bool FollowsAgents(string app) =>
+        _daemons.Contains(app) && HasOneOnEach(_wanted[app], [.. _agents.Where(IsActive)]);
+
+    /// <summary>Whether a task of the baseline is one that <see cref="Daemon"/> need not replace.
+    /// </summary>
+    public bool IsExcused(ClusterTask task) => Daemon is not null && !IsActive(task.Agent)
+        && _daemons.Contains(WorkLikeness.AppOf(task));
+
+    /// <param name="lack">How many tasks the framework lacks in all; null if its number is certain.
+    /// </param>
     /// <param name="mayBeDaemon">False if the user has said that it replaces lost tasks.</param>
     /// <returns>How many tasks it need not run.</returns>
-    public int Excuse(int lack, bool mayBeDaemon)
+    public int Excuse(int? lack, bool mayBeDaemon)
     {
-        var scaledDown = lack <= 0 ? [] : KeepLacking(_scaledDown.Select(
-            app => Describe(app.Value.Kind, app.Key, app.Value.Count)));
-        var daemons = lack > 0 && mayBeDaemon
-            ? KeepLacking(_daemons.Except(_scaledDown.Keys).Select(FindLostAgents))
+        var scaledDown = lack > 0
+            ? KeepLacking(_scaledDown.Select(
+                app => Describe(app.Value.Kind, app.Key, app.Value.Count)))
             : [];
+
+        // An upgrade may have lowered the number since the baseline.
+        var all = _apps.Sum(app => app.Count());
+        var isExplained = lack <= 0 && _wanted.Sum(app => app.Count()) < all;
+        var mayLack = lack is not null && mayBeDaemon && !isExplained;
+        var candidates = mayLack ? _daemons.Except(_scaledDown.Keys) : [];
+        var daemons = KeepLacking(candidates.Select(app => FindLostAgents(app, lack > 0)));
         var byKills = scaledDown.Sum(app => app.Lack);
         var byBoth = byKills + daemons.Sum(app => app.Lack);
-        var all = _apps.Sum(app => app.Count());
         var daemon = FirstOf(daemons, least: all - byBoth);
         Shrinkage = FirstOf(scaledDown, least: all - byBoth);
         _hasLostAgent = daemon is not null;
@@ -127,7 +143,7 @@ internal sealed class FewerTasks
     private static bool HasOneOnEach(IEnumerable<ClusterTask> app, List<Agent> active)
     {
         var count = app.Count();
-        return count > 1 && count >= active.Count
+        return count >= active.Count
             && app.DistinctBy(task => task.Agent).Count() == count
             && !active.Except(app.Select(task => task.Agent)).Any();
     }
@@ -137,16 +153,25 @@ internal sealed class FewerTasks
         || (task is { IsKillAsked: true, IsReplaced: false }
             && Shrinkage is not null && _scaledDown.ContainsKey(app));
 
-    private Problem? FindLostAgents(string app)
+    /// <param name="app">An app that had one task on each agent.</param>
+    /// <param name="lacksTasks">False if enough tasks run in all. Another app has then grown, or a
+    /// replacement has a new name.</param>
+    private Problem? FindLostAgents(string app, bool lacksTasks)
     {
+        if (_apps[app].All(task => IsActive(task.Agent)))
+        {
+            return null;
+        }
+
         var present = _wanted[app].ToList();
         var covered = present.Select(task => task.Agent).ToHashSet();
         var before = _apps[app].Select(task => task.Agent).ToList();
-        var lost = before.Count(agent => !IsActive(agent) && !covered.Contains(agent));
+        var lost = _apps[app].Count(task => !IsActive(task.Agent) && !covered.Contains(task.Agent)
+            && (lacksTasks || !task.IsReplaced));
 
         // A new agent needs its task, too.
         var expected = before.Count - lost + _agents.Where(IsActive).Except(before).Count();
-        return covered.Count < present.Count || expected == 0
+        return covered.Count < present.Count || expected == 0 || before.Count == 1
             ? null
             : Describe(ProblemKind.DaemonLostAgent, app, expected);
     }

@@ -73,6 +73,14 @@ internal static class JudgementText
         _ => null,
     };
 
+    /// <summary>The condition that allows the number of tasks that a problem is about.</summary>
+    public static Advice AllowNumberOf(Problem problem)
+    {
+        var least = problem.IsOfNumber ? problem.Least : Math.Min(problem.Found, problem.Expected);
+        var condition = $"\"count(task(state=RUNNING)) >= {Math.Max(1, least)}\"";
+        return new("wants the same tasks again", FrameworkDesign.HealthyKey, condition);
+    }
+
     /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
     public static string OfWeakness(Problem weakness) => weakness switch
     {
@@ -151,8 +159,8 @@ internal static class JudgementText
             ProblemKind.UpgradeBegun => $"{app} got a new version right after the failure",
             ProblemKind.FewerAfterUpgrade =>
                 $"{app} shrank from {problem.Expected:N0} to {found} at the end of an upgrade",
-            ProblemKind.DaemonLostAgent => $"{app} has one task on each agent, and has not moved "
-                + (problem.Lack == 1 ? "that of a lost agent" : "those of lost agents"),
+            ProblemKind.DaemonLostAgent => $"{app} has one task on each agent, and did not replace "
+                + (problem.Lack == 1 ? "a lost agent's task" : "the lost agents' tasks"),
             ProblemKind.CopyLasted => $"{tasks} had a duplicate for {problem.Found:0} s",
             ProblemKind.CopyNotKilled =>
                 $"{tasks} had a duplicate for {problem.Found:0} s; only a failure ended that",
@@ -289,13 +297,6 @@ internal static class JudgementText
             // know.
             _ => "the mock cannot tell",
         };
-    }
-
-    private static Advice AllowNumberOf(Problem problem)
-    {
-        var least = problem.IsOfNumber ? problem.Least : Math.Min(problem.Found, problem.Expected);
-        var condition = $"\"count(task(state=RUNNING)) >= {Math.Max(1, least)}\"";
-        return new("wants the same tasks again", FrameworkDesign.HealthyKey, condition);
     }
 }
 

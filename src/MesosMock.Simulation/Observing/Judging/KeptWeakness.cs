@@ -23,6 +23,7 @@ internal sealed class KeptWeakness
             return isUpgrade ? _needlessKill : baseline?.NewNumber ?? _needlessKill;
         }
 
-        return baseline is null ? null : baseline.Fewer.Daemon ?? _daemon;
+        // A daemon is most likely correct, so another app's new number comes first.
+        return baseline is null || _daemon is null ? null : baseline.NewNumber ?? _daemon;
     }
 }

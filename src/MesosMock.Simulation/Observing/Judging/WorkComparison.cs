@@ -329,13 +329,16 @@ internal sealed class WorkComparison
         LearnDaemon(tasks);
         var followsAgents = _isDaemon && tasks.Running > _agentsCovered && RunsOnEachAgent(tasks);
         var returned = TaskSuccession.FindReturnedCopy(tasks.Services);
-        var hasSurplus = tasks.Running > Replicas;
+        var needed = CountNeeded(tasks);
+        var hasSurplus = tasks.Running > needed;
         var mayGrow = returned is [] && (MayGrow || followsAgents);
         HasKeptCopy = returned is not []
             && tasks.Running - AppCounts.CountDeployed(Services, tasks.Services) > Replicas;
         var hasMore = hasSurplus && !mayGrow;
         var hasTooMany = hasMore && (IsStated || ForbidsMore || HasKeptCopy);
-        Growth = hasMore && !hasTooMany ? FindGrowth(tasks) : null;
+        Growth = hasMore && !hasTooMany
+            ? _apps.FindGrowth(Services, tasks.Services, _takenAt, Fewer.FollowsAgents)
+            : null;
         Copies = NameCopies(returned, hasSurplus: HasKeptCopy);
         PossibleCopies = Copies;
         if (returned is [] && census is not null && !(mayGrow && hasNameless))
@@ -346,23 +349,23 @@ internal sealed class WorkComparison
         }
 
         AllCopies = Copies is [] ? [] : FindAllCopies(tasks, census);
-        Fewer.Update(tasks.Services, IsUpgrading);
-        var wanted = tasks.Services
-            .Count(task => task is { IsKillAsked: false, Kill: null, IsReplaced: false });
-        var lack = MayScale ? Replicas - wanted : 0;
-        var needed = Replicas - Fewer.Excuse(lack, mayBeDaemon: !ReplacesUnreachable);
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = tasks.Running,
             Expected = needed,
         };
-        if (tasks.Running + tasks.Starting < needed)
+        var live = tasks.Running + tasks.Starting;
+        var lack = Math.Max(needed - live, Fewer.PossibleDaemon?.Lack ?? 0);
+        if (lack > 0)
         {
-            var labels = _presence.LabelsOf(NameMissing(tasks, needed));
-            return problem.About(labels) with { AtWorst = Fewer.PossibleDaemon };
+            return problem.About(_presence.LabelsOf(NameMissing(tasks, lack))) with
+            {
+                Found = Math.Min(tasks.Running, needed - lack),
+                AtWorst = Fewer.PossibleDaemon,
+            };
         }
 
-        var hasInstances = _countsByName?.Count < Replicas;
+        var hasInstances = _countsByName?.Count < Replicas && Fewer.Daemon is null;
         if (takesCensus && hasInstances && tasks.Busy is null
             && DescribeOtherTasks(tasks) is { } detail)
         {
@@ -395,20 +398,20 @@ internal sealed class WorkComparison
         return null;
     }
 
-    /// <summary>A baseline amid a scale-down has tasks that are being killed.</summary>
-    private Problem? FindGrowth(TaskSurvey tasks)
+    private int CountNeeded(TaskSurvey tasks)
     {
-        var leaving = Services.FindAll(task => task.KillAskedAt <= _takenAt);
-        var grown =
-            _apps.FindGrowth([.. Services.Except(leaving)], [.. tasks.Services.Except(leaving)]);
-        return grown is null ? null : grown with { Least = Replicas };
+        Fewer.Update(tasks.Services, IsUpgrading);
+        var wanted = tasks.Services
+            .Count(task => task is { IsKillAsked: false, Kill: null, IsReplaced: false });
+        return Replicas - Fewer.Excuse(MayScale ? Replicas - wanted : null, !ReplacesUnreachable);
     }
 
     /// <summary>Looks for lost services although enough tasks run. Where a new task may be the
     /// replacement, that only raises a suspicion.</summary>
     private Problem? FindOtherWork(TaskSurvey tasks)
     {
-        var replacements = new Replacements(Services, tasks.Services, Upgrades.Kills > 0);
+        var owed = Services.FindAll(task => !Fewer.IsExcused(task));
+        var replacements = new Replacements(owed, tasks.Services, Upgrades.Kills > 0);
         var problem = new Problem(ProblemKind.WorkMissing, Framework.Info.Name)
         {
             Found = Math.Max(0, Replicas - replacements.Missing.Count),
@@ -543,9 +546,8 @@ internal sealed class WorkComparison
 
     /// <returns>No names unless they are certain. If two equal tasks were lost and one launch has
     /// followed, nobody knows which of them is missing.</returns>
-    private IReadOnlyList<string> NameMissing(TaskSurvey tasks, int needed)
+    private IReadOnlyList<string> NameMissing(TaskSurvey tasks, int lack)
     {
-        var lack = needed - tasks.Running - tasks.Starting;
         var open = Framework.Succession.Open.Where(IsLost).Where(_isService).ToList();
         if (open.Exists(task => task.IsReplaced))
         {

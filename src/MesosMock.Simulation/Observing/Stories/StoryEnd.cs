@@ -199,7 +199,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         Failures.OnPoll(isSteady: Problem is null && Weakness is null);
         if (judgement.HasRecovered)
         {
-            var worst = _passed.HasRecovered ? Verdicts.Worst([_passed, judgement]) : judgement;
+            // A daemon's message must not hide what the framework has done since.
+            var hasNews = _passed.Weakness is { Kind: ProblemKind.DaemonLostAgent }
+                && judgement.Weakness is not null;
+            var keepsOld = _passed.HasRecovered && !hasNews;
+            var worst = keepsOld ? Verdicts.Worst([_passed, judgement]) : judgement;
             _passed = worst with { Unverified = [.. worst.Unverified.Take(UnverifiedMax)] };
         }
 
