@@ -448,6 +448,7 @@ public sealed class MasterServer : IAsyncDisposable
             Processes = processes,
             RealTime = new RealTimeDriver(realTime, time, detectsStalls: isSystemClock),
             Lint = lint,
+            Client = new ClientDriver(cluster.Simulator.Observers.ManualStops, realTime),
             Scheduler = options.Scheduler is { } scheduler
                 ? new SchedulerDriver(scheduler, cluster.Simulator, journal, lint)
                 : null,

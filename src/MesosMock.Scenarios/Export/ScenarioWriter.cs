@@ -196,6 +196,12 @@ internal static class ScenarioWriter
                 "The framework had disconnected, but here it stays; a bug may not show.");
         }
 
+        if (view.LastReconnect is { } reconnect)
+        {
+            yield return ("", $"No step repeats that {reconnect}.");
+            yield return ("", "If you had restarted it then, add a step with `do = 'restart'`.");
+        }
+
         if (scope.Stories.Any(story => story.HasMoreHits))
         {
             yield return (

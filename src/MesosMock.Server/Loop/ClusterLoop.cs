@@ -110,6 +110,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// supervisor.</summary>
     public SchedulerDriver? Scheduler { get; init; }
 
+    /// <summary>Watches a framework that the user has started; null for no such watch.</summary>
+    public ClientDriver? Client { get; init; }
+
     /// <summary>The notes that a console's snapshot gets; null for none.</summary>
     public RequestNotes? Notes { get; init; }
 
@@ -308,6 +311,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         RealTime?.BeginTurn();
         Lint?.BeginTurn();
         Scheduler?.Update();
+        Client?.BeginTurn(posted?.Command);
 
         // A turn without a posted entry is a tick of the clock.
         if (posted is null)
@@ -386,6 +390,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             return MasterLifetime.NoAnswer;
         }
 
+        Lint?.BeforeCommand(command);
+        Scheduler?.ListProcessesIfNeeded(command);
         var reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
 
         // Timers that the command made due at this moment fire in this turn.
@@ -447,6 +453,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// clock.</summary>
     private bool ApplyEffects()
     {
+        // An event may make a process of the framework exit, so they are listed before it leaves.
+        Scheduler?.ListProcessesIfNeeded(next: null);
+
         var isClockSet = false;
         Masters.Update();
         TakeEffects();

@@ -35,8 +35,14 @@ internal sealed class LintDriver(Linter linter, StreamHub hub, RealTime time, IL
         {
             linter.Now += elapsed;
         }
+    }
 
-        linter.IsClosedByClient ??= hub.IsClosedByClient;
+    public void BeforeCommand(Command command)
+    {
+        if (command is Command.Subscribe { Call.Subscribe.FrameworkInfo: { } info })
+        {
+            linter.ClosedStreams = [.. linter.FindEarlierStreams(info).Where(hub.IsClosedByClient)];
+        }
     }
 
     /// <returns>The commands that write new findings into the journal.</returns>

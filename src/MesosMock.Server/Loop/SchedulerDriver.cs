@@ -17,9 +17,6 @@ internal sealed class SchedulerDriver(
 
     private SchedulerWatch Watch => simulator.Observers.Scheduler;
 
-    private Func<string, IReadOnlySet<string>?> ListProcesses =>
-        field ??= name => name == Watch.Name ? host.ListProcesses() : null;
-
     public void Update()
     {
         var view = host.BeginTurn(Watch);
@@ -37,9 +34,18 @@ internal sealed class SchedulerDriver(
         Watch.Played = host.Played;
         Watch.Update(view);
         Watch.Flags = _flags;
-        Watch.ListProcesses = ListProcesses;
         simulator.Observers.Probe = host.NewestProbe;
         simulator.Observers.RealTime.Starved += host.TakeStarvedTime();
+    }
+
+    /// <inheritdoc cref="Takeover.NeedsProcesses"/>
+    public void ListProcessesIfNeeded(Command? next)
+    {
+        var takeover = simulator.Observers.Takeover;
+        if (takeover.NeedsProcesses(next))
+        {
+            takeover.OnProcesses(Watch.Name is null ? null : host.ListProcesses());
+        }
     }
 
     /// <returns>Why the change is refused; null if it has begun.</returns>

@@ -11,41 +11,57 @@ internal sealed class ClientProcesses(TimeProvider time)
     // The columns of /proc/net/tcp.
     private const int LocalColumn = 1;
     private const int RemoteColumn = 2;
+    private const int StateColumn = 3;
     private const int InodeColumn = 9;
+
+    // Linux include/net/tcp_states.h.
+    private const string Established = "01";
+    private const string Listening = "0A";
+
+    // A process with this device is the network of a container, as slirp4netns and pasta are.
+    private const string TunnelDevice = "/dev/net/tun";
 
     // A search takes milliseconds, which a client that subscribes in a loop must not multiply.
     private const int SearchesPerSecondMax = 10;
-
-    // These programs connect for others, so their lives say nothing about a framework's.
-    private static readonly string[] Relays =
-    [
-        "caddy", "curl", "docker-proxy", "envoy", "haproxy", "kubectl", "nginx", "pasta",
-        "rootless", "slirp4netns", "socat", "ssh", "toxiproxy",
-    ];
 
     private readonly Lock _counting = new();
     private long _secondBegan = time.GetTimestamp();
     private int _searches;
 
-    /// <returns>Null if the process cannot be seen, or is a relay or the mock itself.</returns>
+    public static bool IsRunning(ClientProcess process) =>
+        ProcessEntry.Read(process.Id) is { IsZombie: false } now && now.Start == process.Start;
+
+    /// <returns>Null if the process is the mock itself.</returns>
     public ClientProcess? Find(IPEndPoint client, int serverPort)
     {
-        if (!OperatingSystem.IsLinux() || !TryCountSearch()
-            || FindInode(client, serverPort) is not { } inode)
+        if (!OperatingSystem.IsLinux() || !TryCountSearch())
         {
-            return null;
+            return ClientProcess.Hidden;
+        }
+
+        // A socket for both IP versions, as in Java and .NET, is in the table of IPv6.
+        List<SocketRow> sockets = [.. ReadSockets("tcp"), .. ReadSockets("tcp6")];
+        if (FindSocket(sockets, client, serverPort) is not { } socket)
+        {
+            return ClientProcess.Hidden;
         }
 
         // A framework is usually among the youngest processes.
         var holder = ProcessEntry.ReadAll()
             .OrderByDescending(process => process.Start)
-            .FirstOrDefault(process => HasSocket(process.Id, inode));
-        if (holder is null || holder.Id == Environment.ProcessId || IsRelay(holder))
+            .FirstOrDefault(process => ListFiles(process.Id).Contains(socket.Link));
+        if (holder is null)
+        {
+            return ClientProcess.Hidden;
+        }
+
+        if (holder.Id == Environment.ProcessId)
         {
             return null;
         }
 
-        return new(holder.Id, HasEnded: () => !holder.IsRunning);
+        var name = Read(() => File.ReadAllLines($"/proc/{holder.Id}/comm")).FirstOrDefault();
+        return new(holder.Id, holder.Start, name ?? "") { IsRelay = IsRelay(holder.Id, sockets) };
     }
 
     private bool TryCountSearch()
@@ -63,23 +79,29 @@ internal sealed class ClientProcesses(TimeProvider time)
         }
     }
 
-    /// <summary>A socket for both IP versions, as in Java and .NET, is in the table of IPv6.
-    /// </summary>
-    private static string? FindInode(IPEndPoint client, int serverPort)
+    private static IEnumerable<SocketRow> ReadSockets(string table) =>
+        Read(() => File.ReadAllLines($"/proc/net/{table}"))
+            .Skip(1) // the heading
+            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
+            .Where(row => row.Length > InodeColumn && row[StateColumn] is Established or Listening)
+            .Select(row => new SocketRow(
+                row[LocalColumn],
+                row[RemoteColumn],
+                IsListening: row[StateColumn] == Listening,
+                Link: $"socket:[{row[InodeColumn]}]"));
+
+    private static SocketRow? FindSocket(List<SocketRow> sockets, IPEndPoint client, int serverPort)
     {
         var mapped = client.Address.MapToIPv6();
-        var plain = mapped.IsIPv4MappedToIPv6 ? FindIn("tcp", mapped.MapToIPv4()) : null;
-        return plain ?? FindIn("tcp6", mapped);
+        var plain = mapped.IsIPv4MappedToIPv6 ? FindFrom(mapped.MapToIPv4()) : null;
+        return plain ?? FindFrom(mapped);
 
-        string? FindIn(string table, IPAddress address)
+        SocketRow? FindFrom(IPAddress address)
         {
             var local = $"{HexOf(address)}:{client.Port:X4}";
             var remotePort = $":{serverPort:X4}";
-            var rows = Read(() => File.ReadAllLines($"/proc/net/{table}"))
-                .Where(line => line.Contains(local, StringComparison.Ordinal))
-                .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries));
-            return rows.FirstOrDefault(row => row[LocalColumn] == local
-                && row[RemoteColumn].EndsWith(remotePort, StringComparison.Ordinal))?[InodeColumn];
+            return sockets.Find(socket => socket.Local == local
+                && socket.Remote.EndsWith(remotePort, StringComparison.Ordinal));
         }
     }
 
@@ -88,14 +110,18 @@ internal sealed class ClientProcesses(TimeProvider time)
         .Chunk(sizeof(uint))
         .Select(word => $"{BinaryPrimitives.ReadUInt32LittleEndian(word):X8}"));
 
-    private static bool HasSocket(int process, string inode) =>
+    private static IEnumerable<string> ListFiles(int process) =>
         Read(() => Directory.GetFileSystemEntries($"/proc/{process}/fd"))
-            .SelectMany(link => Read(() => [new FileInfo(link).LinkTarget ?? ""]))
-            .Contains($"socket:[{inode}]");
+            .SelectMany(link => Read(() => [new FileInfo(link).LinkTarget ?? ""]));
 
-    private static bool IsRelay(ProcessEntry process) =>
-        Read(() => File.ReadAllLines($"/proc/{process.Id}/comm")) is [var name, ..]
-        && Array.Exists(Relays, relay => name.StartsWith(relay, StringComparison.Ordinal));
+    /// <summary>A proxy has accepted the framework's connection before it opens its own.</summary>
+    private static bool IsRelay(int process, List<SocketRow> sockets)
+    {
+        var files = ListFiles(process).ToHashSet();
+        var served = sockets.Where(one => one.IsListening).Select(one => one.Port).ToHashSet();
+        return files.Contains(TunnelDevice) || sockets.Exists(socket =>
+            !socket.IsListening && served.Contains(socket.Port) && files.Contains(socket.Link));
+    }
 
     private static string[] Read(Func<string[]> read)
     {
@@ -108,5 +134,11 @@ internal sealed class ClientProcesses(TimeProvider time)
             // The process has ended or belongs to another user, or the kernel has no IPv6.
             return [];
         }
+    }
+
+    /// <summary>A TCP socket, whose link is its name among the open files of a process.</summary>
+    private sealed record SocketRow(string Local, string Remote, bool IsListening, string Link)
+    {
+        public string Port => Local[Local.IndexOf(':')..];
     }
 }

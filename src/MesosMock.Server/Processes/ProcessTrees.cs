@@ -323,10 +323,6 @@ internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start,
     private const int ThreadCountField = 18;
     private const int StartTimeField = 20;
 
-    /// <summary>Whether the process still runs now, and its id has not gone to another one.
-    /// </summary>
-    public bool IsRunning => Read(Id) is { IsZombie: false } now && now.Start == Start;
-
     public static List<ProcessEntry> ReadAll()
     {
         try

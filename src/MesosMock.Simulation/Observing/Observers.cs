@@ -28,6 +28,7 @@ internal sealed class Observers
         _judges = new Judges(simulator);
         Silences = new Silences(simulator, _judges);
         Scheduler = new SchedulerWatch(simulator, _judges);
+        Takeover = new Takeover(simulator);
         ManualStops = new ManualStops(simulator, _judges);
         DebuggerStops = new DebuggerStops(simulator, _judges);
         Stories = new StoryRecorder(simulator, _judges);
@@ -70,6 +71,8 @@ internal sealed class Observers
     public Silences Silences { get; }
 
     public SchedulerWatch Scheduler { get; }
+
+    public Takeover Takeover { get; }
 
     public ManualStops ManualStops { get; }
 
@@ -202,7 +205,7 @@ internal sealed class Observers
     public void OnTurnEnded()
     {
         Silences.Update();
-        ManualStops.Update();
+        ManualStops.NoticeEndOfProcess(_simulator.Journal.Last);
         DebuggerStops.Update();
         Stories.EndTurn();
         Awaited.OnTurnEnded();

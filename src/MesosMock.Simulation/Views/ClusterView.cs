@@ -63,6 +63,7 @@ public sealed partial class ClusterView
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
         DebuggerStops = simulator.Observers.DebuggerStops.All;
+        LastReconnect = simulator.Observers.ManualStops.LastReconnect;
         StartedAt = simulator.Started;
         Scheduler = simulator.Observers.Scheduler.TakeSnapshot();
         FrameworkFlags = simulator.Observers.Scheduler.Flags;
@@ -87,6 +88,9 @@ public sealed partial class ClusterView
 
     /// <summary>The times in which the tested framework stood still.</summary>
     internal IReadOnlyList<DebuggerStop> DebuggerStops { get; }
+
+    /// <inheritdoc cref="ManualStops.LastReconnect"/>
+    internal string? LastReconnect { get; }
 
     /// <summary>The breakpoints; null if the mock is too old to have them.</summary>
     internal BreakView? Breaks { get; }

@@ -60,6 +60,7 @@ public sealed partial class ClusterView
         RequestNotes = codec.List(source?.RequestNotes, TrafficCopies.CopyRequestNote);
         GivesUpAt = codec.NumberOrNull(source?.GivesUpAt);
         Refusals = codec.List(source?.Refusals, HealthCopies.CopyRefusal);
+        LastReconnect = codec.TextOrNull(source?.LastReconnect);
     }
 
     /// <summary>Where the released format has the played scenario without a process.</summary>

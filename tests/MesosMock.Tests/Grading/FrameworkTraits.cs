@@ -128,6 +128,10 @@ internal sealed record FrameworkTraits(Bug Bug = Bug.None, Purpose Purpose = Pur
     /// <summary>Whether the server finds the process behind a SUBSCRIBE, as on Linux.</summary>
     public bool IsProcessVisible { get; init; }
 
+    /// <summary>What the mock finds in place of the framework's process; null for nothing.
+    /// </summary>
+    public ClientProcess? Relay { get; init; }
+
     /// <summary>How long the framework gets no CPU time after the first action.</summary>
     public TimeSpan StarvedFor { get; init; }
 

@@ -30,6 +30,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private FlawedClient? _framework;
     private StreamShape _shape = StreamShape.Usual;
     private string? _streamId;
+    private ClientProcess? _process;
     private int _streams;
     private int _starts;
     private int _stops;
@@ -51,8 +52,6 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _cluster = new(options.Cluster, new Instant(Epoch * TimeSpan.TicksPerSecond), _journal);
         _linter = _cluster.StartLinter(options.Lint);
         _subject = new(this, _journal);
-        _cluster.Simulator.Observers.Scheduler.ListProcesses =
-            _ => IsStarted ? new HashSet<string> { $"{_stops}" } : null;
         _heartbeatInterval = options.Cluster.HeartbeatInterval;
         _cluster.Simulator.Observers.Probe = traits.Probe is null ? null : ProbeResult.Pending;
         _neighbour = traits.Neighbour is { } other ? new(this, other) : null;
@@ -192,6 +191,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         if (!isPause)
         {
             _stops++;
+            _cluster.Simulator.Observers.ManualStops.Ended = _process;
         }
 
         return null;
@@ -228,12 +228,13 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _streamId = $"stream-{_streams}";
         _streams++;
         _shape = StreamShape.Usual;
-        var stops = _stops;
-        var process = new ClientProcess(_starts, HasEnded: () => _stops != stops);
-        Apply(new Command.Subscribe(_streamId, call)
+        _process = _traits.IsProcessVisible ? new(_starts, Start: 0, "python3") : null;
+        var subscribe = new Command.Subscribe(_streamId, call)
         {
-            Process = _traits.IsProcessVisible ? process : null,
-        });
+            Process = _traits.Relay ?? _process,
+        };
+        ListProcessesIfNeeded(subscribe);
+        Apply(subscribe);
         return 200;
     }
 
@@ -280,6 +281,15 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         }
 
         return reply;
+    }
+
+    private void ListProcessesIfNeeded(Command? next)
+    {
+        var takeover = _cluster.Simulator.Observers.Takeover;
+        if (takeover.NeedsProcesses(next))
+        {
+            takeover.OnProcesses(IsStarted ? new HashSet<string> { $"{_stops}" } : null);
+        }
     }
 
     private void ShowIfUrgent()
@@ -346,6 +356,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         var isStopped = _cluster.Simulator.Breakpoints.IsStopped;
         _cluster.AdvanceTo(isStopped ? _cluster.Now : _cluster.Now + Stride);
         ShowIfUrgent();
+        ListProcessesIfNeeded(next: null);
         TakeEffects();
         SendHeartbeatIfDue();
         if (_isKilled)

@@ -19,7 +19,7 @@ internal sealed class LintedCluster
         Test = new(options.KeepingTasksRunning() with { TaskState = tasks }, Journal);
         Start = Test.Now;
         Linter = lint is null ? null : Test.Cluster.StartLinter(lint);
-        Linter?.IsClosedByClient = Closed.Contains;
+        Linter?.ClosedStreams = Closed;
     }
 
     public TestCluster Test { get; }
@@ -37,7 +37,7 @@ internal sealed class LintedCluster
     public HashSet<string> Stalled { get; } = [];
 
     /// <summary>The streams whose sockets are closed, which the master has not noticed.</summary>
-    public HashSet<string> Closed { get; } = [];
+    public List<string> Closed { get; } = [];
 
     /// <summary>Lets real time pass; simulated time follows at the speed of its clock.</summary>
     /// <param name="span">How long.</param>

@@ -122,7 +122,8 @@ internal sealed class StoryFrameworks(
             case ["stops", "reading"]:
                 return cluster.Stalled.Add(framework.StreamId);
             case ["closes", "its", "socket"]:
-                return cluster.Closed.Add(framework.StreamId);
+                cluster.Closed.Add(framework.StreamId);
+                return true;
             case ["reads", "again"]:
                 return cluster.Stalled.Remove(framework.StreamId);
             case ["is", "refused", var status, .. var text]:

@@ -8,11 +8,11 @@ namespace MesosMock.Tests.Stories;
 [Trait(Tier.Name, Tier.Verdicts)]
 public sealed class RestartLawTests
 {
-    private const string Restart = "do = \"restart\"";
+    internal const string Restart = "do = \"restart\"";
     private const string Cause = "1 task still missing: work-1; then flawed disconnected";
     private const string Ratio = "ratio set task_failed=1 --every 40s";
-    private const string Twice = "fault add update.duplicate --max 1";
-    private const string Failover = "master failover --gap 20s";
+    internal const string Twice = "fault add update.duplicate --max 1";
+    internal const string Failover = "master failover --gap 20s";
     private const string FailFirst = "tasks force task(work-1) FAILED";
 
     private static readonly MasterServerOptions Options =
@@ -432,7 +432,9 @@ public sealed class RestartLawTests
 
         var export = run.ExportFailed();
 
-        Assert.Contains(run.Stories[0].Steps, step => step.Text == "the process of flawed ended");
+        Assert.Contains(
+            run.Stories[0].Steps,
+            step => step.Text == "the process of flawed ended: python3 (pid 1)");
         foreach (var (traits, expected) in new[] { (buggy, Verdict.Fail), (correct, Verdict.Pass) })
         {
             var played = LiveReplay.Conclude(await HandRun.PlayAsync(export, traits));
@@ -499,7 +501,7 @@ public sealed class RestartLawTests
     }
 
     /// <summary>Plays actions, seconds, and the words of the cases below.</summary>
-    private static HandRun Play(FrameworkTraits traits, string script)
+    internal static HandRun Play(FrameworkTraits traits, string script)
     {
         var run = new HandRun(traits, Options);
         var other = new Call

@@ -33,10 +33,6 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 
     public ClusterOrigin Origin { get; set; } = ClusterOrigin.None;
 
-    /// <summary>Lists the running processes of the framework with a name; null if they are unknown.
-    /// That takes milliseconds.</summary>
-    public Func<string, IReadOnlySet<string>?> ListProcesses { get; set; } = _ => null;
-
     /// <summary>Whether a simulated custom executor has just sent TASK_STARTING, which the real one
     /// may never do, and nothing else has happened that would explain a crash.</summary>
     public bool MayCrashAtStarting => !_hasTaskEnded && simulator.Observers.Failures.IsEmpty

@@ -73,9 +73,9 @@ public sealed class Linter
     /// <summary>The findings so far.</summary>
     public LintView View => Findings.View;
 
-    /// <summary>Tells whether the client has closed a stream's socket; null if the simulator runs
-    /// without sockets.</summary>
-    internal Func<string, bool>? IsClosedByClient { get; set; }
+    /// <summary>Those of <see cref="FindEarlierStreams"/> whose sockets their clients have closed.
+    /// The server sets them before each SUBSCRIBE.</summary>
+    internal IReadOnlyList<string> ClosedStreams { get; set; } = [];
 
     internal Simulator Simulator { get; }
 
@@ -182,6 +182,16 @@ public sealed class Linter
         {
             stream.RefusalKind = kind;
         }
+    }
+
+    /// <summary>The open streams with the id or the name of a framework that subscribes.</summary>
+    internal IEnumerable<string> FindEarlierStreams(FrameworkInfo info)
+    {
+        var known = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
+        var streams = known is null
+            ? _frameworks.Values.Where(one => one.Name == info.Name).Select(one => one.Stream?.Id)
+            : [known.StreamId];
+        return streams.OfType<string>();
     }
 
     /// <summary>A SUBSCRIBE arrives, and the master has not acted on it yet.</summary>
@@ -370,9 +380,7 @@ public sealed class Linter
     }
 
     private bool HasClientClosed(string streamId) =>
-        _streams.ContainsKey(streamId)
-        && IsClosedByClient is not null
-        && IsClosedByClient(streamId);
+        _streams.ContainsKey(streamId) && ClosedStreams.Contains(streamId);
 
     private void OnAnswerToSubscribe(SeenStream stream, in SeenEvent seen)
     {

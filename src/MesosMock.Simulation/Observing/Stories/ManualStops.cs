@@ -22,29 +22,6 @@ internal sealed record ManualStop(long Sequence, Instant Time, string Framework)
 /// <summary>The SUBSCRIBE that ends a <see cref="ManualStop"/>.</summary>
 internal sealed record ManualReturn(long Sequence, Instant Time, bool HasSameId);
 
-/// <summary>The process that holds a framework's stream.</summary>
-/// <param name="Id">Its number.</param>
-/// <param name="HasEnded">Looks whether it still runs.</param>
-internal sealed record ClientProcess(int Id, Func<bool> HasEnded);
-
-/// <summary>Why a framework's stream or process has ended.</summary>
-internal enum StopReason
-{
-    User,
-
-    /// <summary>It ended too soon after a failure for a person to have done it.</summary>
-    Crash,
-
-    /// <summary>The framework has given up a connection that a fault had hit.</summary>
-    Fault,
-
-    /// <summary>The same process has subscribed again, with its id.</summary>
-    Reconnect,
-
-    /// <summary>It looked like a crash, and another process has gone on with its id.</summary>
-    RestartAfterCrash,
-}
-
 /// <summary>Tells the stories when the user stops the tested framework, and starts it again. The
 /// framework's process decides that. Where the mock cannot see the process, a stop is an end of
 /// the stream that no failure explains.</summary>
@@ -54,24 +31,32 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     /// </summary>
     public static readonly TimeSpan CrashTime = TimeSpan.FromSeconds(0.5);
 
-    private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(100);
-
     private FrameworkId _stoppedId;
     private TimeSpan _stoppedAt;
+    private StopFacts _facts;
 
-    // The process of the newest SUBSCRIBE, until it ends.
-    private (ClientProcess Process, Framework Framework)? _running;
-    private bool _hasProcessEnded;
-    private TimeSpan _nextPollAt;
+    // The framework of the newest SUBSCRIBE.
+    private Framework? _subscriber;
 
     /// <summary>The newest end of a stream or a process; null for none.</summary>
     public ManualStop? Last { get; private set; }
 
     /// <summary>The reason for <see cref="Last"/>.</summary>
-    public StopReason Reason { get; private set; }
+    public StopReason Reason => StopRules.Decide(_facts);
+
+    /// <summary>The framework's process, which the server is to watch; null if it has ended or
+    /// cannot be seen.</summary>
+    public ClientProcess? Watched { get; private set; }
+
+    /// <summary>The newest process whose end the server has seen; null for none.</summary>
+    public ClientProcess? Ended { get; set; }
+
+    /// <summary>Tells of the newest return that was not counted as a restart, and so is in no
+    /// export; null for none.</summary>
+    public string? LastReconnect { get; private set; }
 
     /// <summary>Whether the mock sees the framework's process, and that runs.</summary>
-    public bool IsProcessRunning => _running is not null;
+    public bool IsProcessRunning => Watched is not null;
 
     public bool IsStoppedByUser => Last is { Return: null } && Reason == StopReason.User;
 
@@ -91,47 +76,25 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         }
 
         var rules = simulator.Faults.Rules;
-        var isOfFault = rules.Any(rule => MayHaveBrokenConnection(rule, framework));
-        Begin(framework, entry, isOfFault ? StopReason.Fault : StopReason.User);
-    }
-
-    public void Update()
-    {
-        var now = simulator.Observers.RealTime.Now;
-        if (now >= _nextPollAt)
-        {
-            _nextPollAt = now + PollPause;
-            NoticeEndOfProcess(simulator.Journal.Last);
-        }
+        var followsFault = rules.Any(rule => MayHaveBrokenConnection(rule, framework));
+        Begin(framework, entry, new() { FollowsFault = followsFault });
     }
 
     /// <summary>A framework that is disconnected has no stream that could end with it.</summary>
     public void NoticeEndOfProcess(long entry)
     {
-        if (_running is not var (process, framework) || !process.HasEnded())
+        if (Watched is not { } process || !process.IsSameAs(Ended)
+            || _subscriber is not { } framework)
         {
             return;
         }
 
-        _running = null;
-        _hasProcessEnded = true;
-
-        // A process that has long outlived its stream has not crashed with it.
-        var endsWithStream = simulator.Observers.RealTime.Now - _stoppedAt < Steadiness.ExitTime;
-        var isKnown = Reason == StopReason.User || (Reason == StopReason.Crash && endsWithStream);
-        if (framework.UnregisteredAt is not null || (IsStopped(framework) && isKnown))
+        Watched = null;
+        if (framework.UnregisteredAt is null && TryBeginWithoutProcess(framework, entry)
+            && framework.StreamId is null)
         {
-            return;
-        }
-
-        Begin(framework, entry, StopReason.User);
-        if (framework.StreamId is null)
-        {
-            var text = $"the process of {framework.Info.Name} ended";
-            foreach (var story in FindStories(framework.Info.Name).Where(one => one.IsFollowed))
-            {
-                story.Add(simulator.Now, new StepText(StoryStepKind.Did, text), isCaused: false);
-            }
+            var name = framework.Info.Name;
+            Tell(name, new(StoryStepKind.Did, $"the process of {name} ended: {process.Title}"));
         }
     }
 
@@ -142,59 +105,89 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
             return;
         }
 
-        var before = _running?.Process.Id;
-        var isOtherProcess = subscribe.Process is not null && subscribe.Process.Id != before;
-        var isKnownStop = IsStopped(framework) && Reason == StopReason.User;
-        if (isOtherProcess && _running?.Framework.Id == framework.Id && !isKnownStop)
+        // A framework looks like a relay while a client uses its own API.
+        var isSameProcess = Watched?.IsSameAs(subscribe.Process) is true;
+        var process = isSameProcess ? Watched : subscribe.Process;
+        var isKnown = _subscriber?.Id == framework.Id;
+        if (isKnown && Watched is not null && process is { IsWatchable: true } && !isSameProcess)
         {
             // The new process is there before the old one has ended.
-            Begin(framework, entry - 1, StopReason.User);
+            TryBeginWithoutProcess(framework, entry - 1);
         }
 
+        var isRestart = false;
         if (Last is { Return: null } stop && framework.Info.Name == stop.Framework)
         {
             var back = new ManualReturn(entry, simulator.Now, framework.Id == _stoppedId);
-            var isSameProcess = before is not null && before == subscribe.Process?.Id;
-            Reason = Reason switch
-            {
-                _ when back.HasSameId && isSameProcess => StopReason.Reconnect,
-                StopReason.Crash when back.HasSameId && _hasProcessEnded =>
-                    StopReason.RestartAfterCrash,
-                _ => Reason,
-            };
-            End(stop with { Return = back });
+            End(stop, back, isSameProcess);
+            isRestart = Reason is StopReason.User or StopReason.RestartAfterCrash;
         }
 
-        if (Follows(framework.Info.Name))
+        if (!Follows(framework.Info.Name))
         {
-            _running = subscribe.Process is { } process ? (process, framework) : null;
-            _hasProcessEnded = false;
+            return;
+        }
+
+        _subscriber = framework;
+        Watched = process is { IsWatchable: true } ? process : null;
+        if (isKnown && !isRestart && process is not null)
+        {
+            // Only the user knows whether the mock has watched the right process.
+            var reconnect = isSameProcess || !process.IsWatchable ? process : ClientProcess.Hidden;
+            LastReconnect = StorySteps.Keep(reconnect.DescribeReconnect(framework.Info.Name));
+            Tell(framework.Info.Name, new(StoryStepKind.Cluster, LastReconnect));
         }
     }
 
     private bool IsStopped(Framework framework) =>
         Last is { Return: null } && _stoppedId == framework.Id;
 
-    private void Begin(Framework framework, long entry, StopReason reason)
+    /// <summary>The framework's process is gone.</summary>
+    /// <returns>False if that belongs to the stop which began with the stream's end.</returns>
+    private bool TryBeginWithoutProcess(Framework framework, long entry)
+    {
+        // A process that has long outlived its stream has not crashed with it.
+        var endsWithStream = simulator.Observers.RealTime.Now - _stoppedAt < Steadiness.ExitTime;
+        var isKnown = Reason == StopReason.User || (Reason == StopReason.Crash && endsWithStream);
+        if (IsStopped(framework) && isKnown)
+        {
+            _facts = _facts with { HasProcessEnded = true };
+            return false;
+        }
+
+        Begin(framework, entry, new() { HasProcessEnded = true });
+        return true;
+    }
+
+    private void Begin(Framework framework, long entry, StopFacts facts)
     {
         // The ends of a stream and of its process are one stop.
         var sequence = IsStopped(framework) ? Last?.Sequence : null;
         Last = new(sequence ?? entry, simulator.Now, framework.Info.Name);
         _stoppedId = framework.Id;
         _stoppedAt = simulator.Observers.RealTime.Now;
-        Reason = FollowsFailureAtOnce() ? StopReason.Crash : reason;
+        _facts = facts with { FollowsFailure = FollowsFailureAtOnce() };
         foreach (var story in Reason == StopReason.User ? FindStories(Last.Framework) : [])
         {
             story.Stops.OnStop(Last, story);
         }
     }
 
-    private void End(ManualStop stop)
+    private void End(ManualStop stop, ManualReturn back, bool isSameProcess)
     {
-        Last = stop;
+        _facts = _facts with { IsBackWithId = back.HasSameId, IsBackInSameProcess = isSameProcess };
+        Last = stop with { Return = back };
         foreach (var story in FindStories(stop.Framework))
         {
-            story.OnReturn(stop);
+            story.OnReturn(Last);
+        }
+    }
+
+    private void Tell(string framework, StepText text)
+    {
+        foreach (var story in FindStories(framework).Where(one => one.IsFollowed))
+        {
+            story.Add(simulator.Now, text, isCaused: false);
         }
     }
 

@@ -53,7 +53,7 @@ internal sealed class StoryStops
         var isLate = lasted >= _simulator.Observers.TimeLimits.OfStories.Prompt;
         _atStop = new(stop, isCause ? end.Problem : null, end.Weakness, story.HasFailed)
         {
-            EndsDebugging = isLate || end.Weakness is not null
+            WasDebugged = isLate || end.Weakness is not null
                 || (isCause && _simulator.Observers.DebuggerStops.IsStanding),
         };
     }
@@ -78,15 +78,21 @@ internal sealed class StoryStops
             _atStop = new(stop, Problem: null, Weakness: null, story.HasFailed);
         }
 
-        if (_atStop is not { HadFailed: false } before || before.Stop.Sequence != stop.Sequence)
+        if (_atStop is not { } before || before.Stop.Sequence != stop.Sequence)
         {
             return;
         }
 
-        var startsOver = before.EndsDebugging && stop.Return is { HasSameId: false };
-        var isOpen = story.IsFollowed || story.Cause.IsRestAwaited() || story.KeepsFailing;
-        var decidesVerdict = story.End.Judgement.Verdict == Verdict.Fail ? Cause is null : isOpen;
-        if (decidesVerdict && !startsOver)
+        var facts = new ReturnFacts
+        {
+            HadFailedAtStop = before.HadFailed,
+            WasDebugged = before.WasDebugged,
+            IsBackWithId = stop.Return is { HasSameId: true },
+            HasFailed = story.End.Judgement.Verdict == Verdict.Fail,
+            HasEarlierCause = Cause is not null,
+            IsPending = story.IsFollowed || story.Cause.IsRestAwaited() || story.KeepsFailing,
+        };
+        if (StopRules.IsStep(facts))
         {
             _steps.Add(before.Stop with { Return = stop.Return });
             _steps.RemoveRange(0, Math.Max(0, _steps.Count - StepsMax));
@@ -127,8 +133,7 @@ internal sealed class StoryStops
     private sealed record StoryAtStop(
         ManualStop Stop, Problem? Problem, Problem? Weakness, bool HadFailed)
     {
-        /// <summary>Whether no pass was possible any more, or the framework stood in a debugger.
-        /// </summary>
-        public bool EndsDebugging { get; init; }
+        /// <inheritdoc cref="ReturnFacts.WasDebugged"/>
+        public bool WasDebugged { get; init; }
     }
 }

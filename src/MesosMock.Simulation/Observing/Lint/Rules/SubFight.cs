@@ -5,9 +5,6 @@ internal sealed class SubFight : FrameworkRule
     private const int ReturnsMin = 2;
 
     private Repeats _returns;
-
-    // The framework's processes when a fault's scheduler first took the id; null if unknown.
-    private IReadOnlySet<string>? _processes;
     private bool _isProven;
 
     public override LintRuleInfo Info => field ??= new()
@@ -31,7 +28,7 @@ internal sealed class SubFight : FrameworkRule
         var hasRival = Simulator.Faults.Rules.Any(rule => rule.Fault is FrameworkDuel);
         if (isFirst && hasRival && stream.Error == SubscriptionRules.FailedOver)
         {
-            _processes = ListProcesses();
+            Simulator.Observers.Takeover.Begin(Name);
             _isProven = false;
         }
     }
@@ -79,7 +76,7 @@ internal sealed class SubFight : FrameworkRule
     /// supervisor takes the id back. Only a process that stays can fight.</summary>
     private void ReportAgainstFault(Claim claim)
     {
-        if (_processes is null)
+        if (Simulator.Observers.Takeover.HasKeptProcesses(Name) is not { } hasKeptProcesses)
         {
             var message = $"{Name} took its id back again and again; that is a fight, unless "
                 + "another process subscribed each time";
@@ -87,7 +84,7 @@ internal sealed class SubFight : FrameworkRule
             return;
         }
 
-        _isProven = _isProven || (ListProcesses() is { } now && _processes.IsSubsetOf(now));
+        _isProven |= hasKeptProcesses;
         if (_isProven)
         {
             Report(claim);
@@ -97,9 +94,6 @@ internal sealed class SubFight : FrameworkRule
             _returns = default;
         }
     }
-
-    private IReadOnlySet<string>? ListProcesses() =>
-        Simulator.Observers.Scheduler.ListProcesses(Name);
 
     /// <summary>The stream, untouched by faults, that got ERROR when another scheduler took over
     /// the framework id; or null.</summary>

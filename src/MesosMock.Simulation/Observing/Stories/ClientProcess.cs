@@ -1,0 +1,30 @@
+namespace MesosMock.Simulation.Stories;
+
+/// <summary>What the server has found at the other end of a framework's stream.</summary>
+/// <param name="Id">The process id.</param>
+/// <param name="Start">When it started, since a later process may get the same id.</param>
+/// <param name="Name">The name of its program.</param>
+internal sealed record ClientProcess(int Id, long Start, string Name)
+{
+    /// <summary>The server has looked, and has found no process.</summary>
+    public static readonly ClientProcess Hidden = new(0, 0, "");
+
+    /// <summary>Whether it seems to connect for others, so that its life says nothing about the
+    /// framework's.</summary>
+    public bool IsRelay { get; init; }
+
+    public bool IsWatchable => !IsRelay && this != Hidden;
+
+    public string Title => $"{Name} (pid {Id})";
+
+    public bool IsSameAs(ClientProcess? other) => Id == other?.Id && Start == other.Start;
+
+    /// <summary>Tells why a framework's return through this process does not count as a restart.
+    /// </summary>
+    public string DescribeReconnect(string framework) => this switch
+    {
+        { IsWatchable: true } => $"{framework} reconnected from the same process, {Title}",
+        { IsRelay: true } => $"{framework} reconnected or restarted behind {Title}",
+        _ => $"{framework} reconnected or restarted; the mock cannot see its process",
+    };
+}

@@ -1,0 +1,41 @@
+using static MesosMock.Tests.Judging.AgreementTests;
+using static MesosMock.Tests.Stories.RestartLawTests;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>A restart by hand never vanishes from an export in silence.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
+public sealed class RelayedRestartTests
+{
+    [SampledTheory(2)]
+    [InlineData("tunnel", $"{Fail};1", "flawed reconnected from the same process, ssh (pid 77)")]
+    [InlineData("proxy", $"{Fail};1", null)]
+    [InlineData("hidden", $"{Fail};1", null)]
+    [InlineData("tunnel", $"{Failover};3", "reconnected from the same process, ssh (pid 77)")]
+    [InlineData("proxy", $"{Failover};3", "flawed reconnected or restarted behind nginx (pid 77)")]
+    [InlineData("proxy", $"{Twice};{Fail};2", "reconnected or restarted behind nginx (pid 77)")]
+    [InlineData("proxy", Fail, "flawed reconnected or restarted behind nginx (pid 77)")]
+    [InlineData("hidden", $"{Failover};3", "or restarted; the mock cannot see its process")]
+    [Trait(Tier.Name, Tier.Fast)]
+    public void A_restart_behind_a_relay_is_a_step_or_is_named(
+        string kind, string script, string? note)
+    {
+        var relay = kind switch
+        {
+            "tunnel" => new(77, Start: 0, "ssh"),
+            "proxy" => new(77, Start: 0, "nginx") { IsRelay = true },
+            _ => ClientProcess.Hidden,
+        };
+
+        var run = RestartLawTests.Play(new() { Relay = relay }, $"{script};stop;1;start;60");
+
+        var head = run.Export().Split("step = [")[0];
+        Assert.Equal(note is null, run.Export().Contains(Restart));
+        Assert.Equal(note is not null, head.Contains("No step repeats"));
+        if (note is not null)
+        {
+            Assert.Contains(note, head);
+            Assert.Contains(run.Stories[^1].Steps, step => step.Text.Contains(note));
+        }
+    }
+}
