@@ -1,3 +1,4 @@
+using MesosMock.Tests.Grading;
 using static MesosMock.Tests.Judging.AgreementTests;
 using static MesosMock.Tests.Stories.RestartLawTests;
 
@@ -37,5 +38,15 @@ public sealed class RelayedRestartTests
             Assert.Contains(note, head);
             Assert.Contains(run.Stories[^1].Steps, step => step.Text.Contains(note));
         }
+    }
+
+    [Fact]
+    public void A_missed_restart_is_named_even_if_the_framework_has_lost_its_id()
+    {
+        var traits = new FrameworkTraits(Bug.ForgetsItsId) { Relay = ClientProcess.Hidden };
+
+        var run = RestartLawTests.Play(traits, $"{Failover};3;stop;1;start;60");
+
+        Assert.Contains("No step repeats that flawed reconnected or restarted", run.Export());
     }
 }

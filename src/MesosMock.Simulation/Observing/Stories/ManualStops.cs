@@ -128,12 +128,15 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
             return;
         }
 
+        // A restart that the mock has missed may also have cost the framework its id.
+        var mayHideRestart = isSameProcess || process is { IsWatchable: false };
+        var isBack = isKnown || (_subscriber is not null && mayHideRestart);
         _subscriber = framework;
         Watched = process is { IsWatchable: true } ? process : null;
-        if (isKnown && !isRestart && process is not null)
+        if (isBack && !isRestart && process is not null)
         {
             // Only the user knows whether the mock has watched the right process.
-            var reconnect = isSameProcess || !process.IsWatchable ? process : ClientProcess.Hidden;
+            var reconnect = mayHideRestart ? process : ClientProcess.Hidden;
             LastReconnect = StorySteps.Keep(reconnect.DescribeReconnect(framework.Info.Name));
             Tell(framework.Info.Name, new(StoryStepKind.Cluster, LastReconnect));
         }
