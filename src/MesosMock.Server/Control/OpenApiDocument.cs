@@ -8,6 +8,7 @@ namespace MesosMock.Server.Control;
 internal static class OpenApiDocument
 {
     private const string ResourceName = "MesosMock.Server.Control.openapi.json";
+    private const string PrefixHeader = "X-Forwarded-Prefix";
     private const string UrlStart = "\"servers\": [{ \"url\": \"";
 
     private static readonly string[] Halves = Read().Split(UrlStart, count: 2);
@@ -20,11 +21,18 @@ internal static class OpenApiDocument
     {
         var host = context.Request.Host;
         var url = host.HasValue ? $"{context.Request.Scheme}://{host}" : "";
-        var origin = JsonEncodedText.Encode(url, JournalJson.Options.Encoder);
+        var origin = JsonEncodedText.Encode(url + PrefixOf(context), JournalJson.Options.Encoder);
         var body = Encoding.UTF8.GetBytes($"{BeforeOrigin}{origin}{AfterOrigin}");
         await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body);
         return null;
     }
+
+    /// <summary>The path that a proxy has removed from the request; empty if it names none.
+    /// </summary>
+    private static string PrefixOf(HttpContext context) =>
+        context.Request.Headers[PrefixHeader] is [['/', ..] prefix]
+            ? new PathString(prefix.TrimEnd('/')).ToUriComponent()
+            : "";
 
     private static string Read()
     {

@@ -3,6 +3,10 @@
 const TIMEOUT_MS = 10_000;
 const TOKEN_KEY = "mesosmock.token";
 
+// The path of a proxy. A relative URL would lose it if the page's address has no final slash.
+const PREFIX = location.pathname.replace(/\/+$/, "");
+const ROOT = location.origin + PREFIX;
+
 // The whole Authorization header; empty for none.
 let token = withStorage(storage => storage.getItem(TOKEN_KEY)) ?? "";
 
@@ -33,7 +37,7 @@ async function call(path, request) {
   let response;
   let text;
   try {
-    response = await fetch(`mesosmock/v1/${path}`, {
+    response = await fetch(`${ROOT}/mesosmock/v1/${path}`, {
       method: request ? "POST" : "GET",
       body: request && JSON.stringify(request),
       headers,

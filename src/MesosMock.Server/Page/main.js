@@ -21,11 +21,17 @@ let gapStart = null;
 /** The mock does not know the prefix of a proxy, and without it a URL may lead to another mock. */
 function addPrefixToUrls() {
   const host = `//${location.host}`;
-  const prefix = location.pathname.replace(/\/+$/, "");
   for (const element of document.querySelectorAll("code, pre")) {
-    if (prefix && element.textContent.includes(host)) {
-      element.textContent = element.textContent.replaceAll(host, () => host + prefix);
-    }
+    const text = element.textContent;
+    if (!text.includes(host)) continue;
+
+    // Another port of the same host is not behind the proxy.
+    const hasOtherPort = start => /[:\d]/.test(text.charAt(start + host.length));
+    element.textContent =
+      text.replaceAll(host, (_, start) => (hasOtherPort(start) ? host : host + PREFIX));
+  }
+  for (const link of document.querySelectorAll('a[href^="./"]')) {
+    link.href = ROOT + link.getAttribute("href").slice(1);
   }
 }
 
@@ -123,8 +129,8 @@ function show() {
   showChaos();
 }
 
+if (PREFIX) addPrefixToUrls();
 if (document.body.dataset.mode === "live") {
-  addPrefixToUrls();
   buildChaos();
   byId("find").oninput = refresh;
   byId("timeline-now").onclick = () => showStoryInTimeline(0);

@@ -2,7 +2,9 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using System.Text.Json.Nodes;
 using MesosMock.SystemTests.Page;
+using MesosMock.Testing;
 
 namespace MesosMock.SystemTests.Bindings;
 
@@ -12,6 +14,12 @@ namespace MesosMock.SystemTests.Bindings;
 public sealed class NginxTests : IAsyncLifetime, IDisposable
 {
     private const string Prefix = "/mesos/";
+
+    // The proxy serves the page at this path, too, and does not redirect to a final slash.
+    private const string BarePrefix = "/bare";
+
+    // Version 1.29.7 or later, as .ci/install names it.
+    private const string NewNginx = "new-nginx";
 
     private readonly TemporaryFolder _folder =
         new("samples/python/framework.py", "bindings/python/runners/test_shared.py");
@@ -64,6 +72,66 @@ public sealed class NginxTests : IAsyncLifetime, IDisposable
         Assert.Equal(expected, answer.StatusCode);
     }
 
+    [TheoryWith("nginx", NewNginx, "bash", "setsid")]
+    [InlineData("nginx")]
+    [InlineData(NewNginx)]
+    public async Task Nginx_passes_the_largest_call_that_the_mock_takes(string program)
+    {
+        var (url, _) = await StartAsync(program);
+        using var http = new HttpClient();
+        var body = new byte[new MasterServerOptions().BodyBytesMax];
+        Array.Fill(body, (byte)' ');
+        """{"type":"GET_VERSION"}"""u8.CopyTo(body);
+        using var call = new ByteArrayContent(body);
+        call.Headers.ContentType = new("application/json");
+
+        using var answer = await http.PostAsync(new Uri(url, "api/v1"), call);
+
+        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+    }
+
+    [TheoryWith("nginx", NewNginx, "bash", "setsid")]
+    [InlineData("nginx")]
+    [InlineData(NewNginx)]
+    public async Task Behind_nginx_a_test_cannot_lock_itself_out(string program)
+    {
+        var (url, _) = await StartAsync(program);
+        await using var mock = await MockCluster.ConnectAsync(url);
+        await mock.ActAsync("time pause");
+
+        var refusal = await Assert.ThrowsAnyAsync<Exception>(
+            () => mock.ActAsync("fault add conn.refused"));
+
+        Assert.Contains("would lock the test out", refusal.Message);
+    }
+
+    [TheoryWith("nginx", NewNginx, "bash", "setsid")]
+    [InlineData("nginx")]
+    [InlineData(NewNginx)]
+    public async Task The_OpenAPI_document_and_the_redirect_to_the_page_keep_the_prefix(
+        string program)
+    {
+        var (url, _) = await StartAsync(program);
+        using var http = new HttpClient(new HttpClientHandler { AllowAutoRedirect = false });
+        var document = new Uri(url, "mesosmock/v1/openapi.json");
+
+        var servers = JsonNode.Parse(await http.GetStringAsync(document))!["servers"]!.AsArray();
+        using var redirect = await http.GetAsync(new Uri(url, Prefix.TrimEnd('/')));
+
+        Assert.Equal(
+            [$"{url}mesosmock/v1", $"{url}mesosmock/v1"],
+            servers.Select(server => $"{new Uri(document, $"{server!["url"]}")}"));
+        Assert.Equal(Prefix, redirect.Headers.Location?.OriginalString);
+    }
+
+    [BrowserFact("nginx", "bash", "setsid")]
+    public async Task The_web_page_keeps_a_prefix_without_a_final_slash()
+    {
+        var (url, _) = await StartAsync();
+
+        await BrowserTests.RunAsync("proxying.mjs", ("SHARED", $"{new Uri(url, BarePrefix)}"));
+    }
+
     [BrowserFact("nginx", "bash", "setsid")]
     public async Task The_buttons_of_the_web_page_work_behind_nginx()
     {
@@ -92,7 +160,7 @@ public sealed class NginxTests : IAsyncLifetime, IDisposable
     }
 
     /// <returns>The shared mock's address at the proxy, and the second mock.</returns>
-    private async Task<(Uri Url, MockProcess Other)> StartAsync()
+    private async Task<(Uri Url, MockProcess Other)> StartAsync(string program = "nginx")
     {
         var configuration = Path.Combine(Checkout.Root, "bindings", "stated.toml");
         var shared = await MockProcess.StartAsync("--like-mesos", "--config", configuration);
@@ -100,10 +168,12 @@ public sealed class NginxTests : IAsyncLifetime, IDisposable
         var other = await MockProcess.StartAsync();
         _programs.Push(other);
 
-        var recipe = Pages.Blocks.Single(block => block.OtherTest == nameof(NginxTests)).Text;
+        var recipe = Pages.Blocks.Single(block => block.OtherTest == nameof(NginxTests)).Text
+            .ReplaceOnce(":5050", $":{shared.Port}");
         var port = FindFreePort();
         await File.WriteAllTextAsync(_folder.PathOf("nginx.conf"), $$"""
             daemon off;
+            user root; # Only root heeds it. The default needs the group nobody, which Debian lacks.
             master_process off;
             pid nginx.pid;
             events {}
@@ -117,12 +187,14 @@ public sealed class NginxTests : IAsyncLifetime, IDisposable
                 server {
                     listen 127.0.0.1:{{port}};
                     location / { proxy_pass http://127.0.0.1:{{other.Port}}; }
-                    {{recipe.ReplaceOnce(":5050", $":{shared.Port}")}}
+                    {{recipe}}
+                    {{recipe.Replace(Prefix, $"{BarePrefix}/")}}
+                    {{recipe.Replace(Prefix, $"= {BarePrefix}")}}
                 }
             }
             """);
         var nginx = new BackgroundProgram(
-            ["nginx", "-p", _folder.Path, "-c", "nginx.conf", "-e", "stderr"], _folder.Path);
+            [program, "-p", _folder.Path, "-c", "nginx.conf", "-e", "stderr"], _folder.Path);
         _programs.Push(nginx);
 
         // nginx writes the file once it listens.

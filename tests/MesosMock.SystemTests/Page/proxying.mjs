@@ -10,4 +10,9 @@ test("behind a proxy the buttons work, and each request keeps the prefix", async
 
   await sees(page, "#speed", "paused");
   assert.deepEqual(page.requests.filter(url => !url.startsWith(process.env.SHARED)), []);
+  const root = process.env.SHARED.replace(/\/$/, "");
+  const links = await page.locator("dt a").evaluateAll(all => all.map(link => link.href));
+  assert.ok(links.includes(`${root}/mesosmock/v1/openapi.json`), `${links}`);
+  assert.deepEqual(links.filter(url => !url.startsWith(`${root}/`)), []);
+  assert.equal(await page.locator("code.url").textContent(), root);
 });
