@@ -78,12 +78,14 @@ internal sealed class SavedStateReader
     {
         Encoding.UTF8.GetString(WireNames.ActivatedAgents),
         Encoding.UTF8.GetString(WireNames.DeactivatedAgents),
-        Encoding.UTF8.GetString(WireNames.UnreachableAgents),
         "git_sha", "git_branch", "git_tag", "build_date", "build_time", "build_user", "start_time",
         "elected_time", "id", "pid", "hostname", "capabilities", "leader", "leader_info", "log_dir",
-        "external_log_file", "type", "executors", "staged_tasks", "started_tasks",
+        "external_log_file", "type", "staged_tasks", "started_tasks",
         "finished_tasks", "killed_tasks", "failed_tasks", "lost_tasks",
     };
+
+    private static readonly string UnreachableAgents =
+        Encoding.UTF8.GetString(WireNames.UnreachableAgents);
 
     // Master flags that are imported as [master] keys of the same name.
     private static readonly string[] SameFlags = ["allocation_interval", "offer_timeout"];
@@ -126,6 +128,12 @@ internal sealed class SavedStateReader
     private void NoteMissingFacts(bool hasTasks)
     {
         var version = _state.Version ?? new ClusterOptions().Version;
+        if (!Version.TryParse(version, out _))
+        {
+            Notes.Add($"the version \"{version}\" left out, as it is not numbers with dots; set "
+                + "[master] version");
+        }
+
         Notes.Add(
             "agent",
             "another version there, that of the master here",
@@ -192,6 +200,9 @@ internal sealed class SavedStateReader
             case WireNames.RecoveredAgents:
                 Notes.Add("agent", "not registered again, so left out", _json.SkipAndCountItems());
                 break;
+            case var _ when name == UnreachableAgents:
+                _json.ReadValue(NoteUnreachable);
+                break;
             case "version":
                 _json.ReadValue(version => _state.Version = version.Text());
                 break;
@@ -217,7 +228,7 @@ internal sealed class SavedStateReader
                     _json.SkipAndCountItems());
                 break;
             case "completed_frameworks" or "unregistered_frameworks" or "tasks" or "orphan_tasks"
-                or "completed_tasks" or "unreachable_tasks" or "pending_tasks":
+                or "completed_tasks" or "unreachable_tasks" or "pending_tasks" or "executors":
                 Notes.LeaveOut(ImportNotes.NounOfList(name), _json.SkipAndCountItems());
                 break;
             default:
@@ -228,6 +239,15 @@ internal sealed class SavedStateReader
 
                 _json.Skip();
                 break;
+        }
+    }
+
+    // /state has only the number of these agents.
+    private void NoteUnreachable(JsonElement count)
+    {
+        if (count.ValueKind == JsonValueKind.Number && count.TryGetDouble(out var number))
+        {
+            Notes.Add("agent", "unreachable there, so left out", (int)number);
         }
     }
 

@@ -29,11 +29,12 @@ internal sealed class SavedTasks(ImportNotes notes)
     private readonly Dictionary<string, object> _shared = [];
     private readonly List<FrameworkInfo> _frameworks = [];
     private readonly List<GetExecutorsResponseExecutor> _executors = [];
+    private readonly HashSet<(FrameworkId, AgentId, ExecutorId)> _withLostCommand = [];
     private readonly List<TaskRecord> _tasks = [];
 
     /// <summary>
-    /// Drops frameworks without tasks and tasks without an agent or a framework, and returns the
-    /// rest in parts: the frameworks come first, then their tasks.
+    /// Drops frameworks and executors without tasks, and tasks without an agent or a framework.
+    /// Returns the rest in parts: the frameworks come first, then their tasks.
     /// </summary>
     public IReadOnlyList<GetStateResponse> FinishInParts(IEnumerable<SavedAgent> agents)
     {
@@ -52,6 +53,8 @@ internal sealed class SavedTasks(ImportNotes notes)
         var keptIds = kept.Select(framework => framework.Id ?? default).ToHashSet();
         var orphanCount = _tasks.RemoveAll(task => !keptIds.Contains(task.FrameworkId));
         notes.Add(Noun, "left out, as its framework is not in the file", orphanCount);
+        DropRepeatedTasks();
+        DropIdleExecutors();
         if (kept.Length == 0)
         {
             return [];
@@ -141,7 +144,7 @@ internal sealed class SavedTasks(ImportNotes notes)
             return;
         }
 
-        _executors.Add(new GetExecutorsResponseExecutor
+        var read = new GetExecutorsResponseExecutor
         {
             AgentId = new(TextOf(executor, AgentIdKey)),
             ExecutorInfo = new()
@@ -155,7 +158,40 @@ internal sealed class SavedTasks(ImportNotes notes)
                 Resources = ResourcesOf(executor),
                 Labels = LabelsOf(executor.Find("labels")),
             },
-        });
+        };
+        _executors.Add(read);
+        if (executor.Find("command")?.Find("value") is not null)
+        {
+            _withLostCommand.Add(KeyOf(read));
+        }
+    }
+
+    private void DropRepeatedTasks()
+    {
+        var seen = new HashSet<(FrameworkId, TaskId)>();
+        var count = _tasks.RemoveAll(task => !seen.Add((task.FrameworkId, task.TaskId)));
+        notes.Add(Noun, "left out, as an earlier task has its id", count);
+    }
+
+    private void DropIdleExecutors()
+    {
+        var busy = _tasks
+            .Select(task => (task.FrameworkId, task.AgentId, task.ExecutorId ?? default))
+            .ToHashSet();
+        notes.Add(
+            "executor",
+            "left out without running tasks, so its resources are free",
+            _executors.RemoveAll(executor => !busy.Contains(KeyOf(executor))));
+        notes.Add(
+            "executor",
+            "command left out; that of GET_STATE is taken",
+            _withLostCommand.Count(busy.Contains));
+    }
+
+    private static (FrameworkId, AgentId, ExecutorId) KeyOf(GetExecutorsResponseExecutor executor)
+    {
+        var info = executor.ExecutorInfo;
+        return (info.FrameworkId ?? default, executor.AgentId, info.ExecutorId);
     }
 
     private static T ReadMessage<T>(JsonElement json, string noun)

@@ -74,6 +74,49 @@ public sealed class RunningTaskTests
             notes.Order(StringComparer.Ordinal).Reverse());
     }
 
+    [Theory]
+    [InlineData(
+        "\"executors\": [",
+        """ "executors": [{"executor_id": "idle", "framework_id": "old-0001"}, """,
+        "1 executor: left out without running tasks, so its resources are free")]
+    [InlineData(
+        "TASK_KILLING",
+        "TASK_KILLED",
+        "1 executor: left out without running tasks, so its resources are free")]
+    [InlineData(
+        "\"name\": \"x\"",
+        """ "command": {"value": "./run"} """,
+        "1 executor: command left out; that of GET_STATE is taken")]
+    [InlineData("web.2", "web.1", "1 task: left out, as an earlier task has its id")]
+    [InlineData(
+        "\"frameworks\":",
+        """ "unreachable_slaves": 2.0, "frameworks": """,
+        "2 agents: unreachable there, so left out")]
+    [InlineData(
+        "\"frameworks\":",
+        """ "version": "1.9.0-rc1", "frameworks": """,
+        "the version \"1.9.0-rc1\" left out, as it is not numbers with dots; set [master] version")]
+    public void An_import_names_what_it_leaves_out(string part, string replacement, string note)
+    {
+        Start(out var before);
+
+        Start(out var notes, State.Replace(part, replacement, StringComparison.Ordinal));
+
+        Assert.DoesNotContain(note, before);
+        Assert.Contains(note, notes);
+    }
+
+    [Fact]
+    public void An_import_of_GET_STATE_without_tasks_counts_the_executors()
+    {
+        using var file = new MemoryStream("""
+            {"get_agents": {"agents": [{"hostname": "a", "resources": {"cpus": 1}}]},
+             "get_executors": {"executors": [{}, {}]}}
+            """u8.ToArray());
+
+        Assert.Equal(["2 executors: left out"], SavedState.Read(file).Notes.Lines);
+    }
+
     [Fact]
     public void Imported_tasks_keep_their_resources_statuses_and_labels()
     {
