@@ -209,12 +209,14 @@ public sealed class MasterServer : IAsyncDisposable
 
     /// <summary>Ends the cluster and its records, so that another one can take its ports. The
     /// request that has asked for that can be answered until <see cref="StopAsync"/>.</summary>
-    /// <param name="given">The options that this server was started with.</param>
+    /// <param name="given">The options of this server, with the changes that stay.</param>
     /// <param name="predecessor">What the caller passes on to the next server.</param>
     /// <returns>The options of the next server.</returns>
     internal async Task<MasterServerOptions> HandOverAsync(
         MasterServerOptions given, Predecessor predecessor)
     {
+        _services.End.Kept =
+            SharedCluster.DescribeKept(given.Cluster.Changes, predecessor.Breakpoints);
         await _web.KeepPortsAsync(_keptSockets).ConfigureAwait(false);
         await ReleasePortsAsync().ConfigureAwait(false);
         var ofJournal =

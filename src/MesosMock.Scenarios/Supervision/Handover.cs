@@ -58,9 +58,9 @@ internal sealed class Handover
     public async Task<MasterServerOptions> ReleaseAsync()
     {
         await _old.Supervisor.DisposeAsync().ConfigureAwait(false);
-        var options = await _old.Server
-            .HandOverAsync(_old.Options, _predecessor with { Breakpoints = Breakpoints })
+        var options = _old.Options with { Cluster = Changes.ApplyTo(_old.Options.Cluster) };
+        return await _old.Server
+            .HandOverAsync(options, _predecessor with { Breakpoints = Breakpoints })
             .ConfigureAwait(false);
-        return options with { Cluster = Changes.ApplyTo(options.Cluster) };
     }
 }

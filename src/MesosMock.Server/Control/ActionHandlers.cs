@@ -31,7 +31,6 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         var isTyped = IsTyped(context);
-        var kept = isReset ? await DescribeExpectSetAsync() : null;
 
         // Reply only after the action has run, so that the client's next request sees its effect.
         var reply = isTyped ? await RunAsync(line) : await RunForKeyAsync(line);
@@ -55,7 +54,8 @@ internal sealed class ActionHandlers(EndpointServices services)
             context.Response.Headers[SharedCluster.Header] = services.NextClusterId;
         }
 
-        return kept is not null && reply.Content is ReplyContent.Action { Result: var result }
+        var kept = isReset ? string.Join(". ", services.End.Kept) : "";
+        return kept is not "" && reply.Content is ReplyContent.Action { Result: var result }
             ? ControlAnswer.Create(json => Write(result with { Warning = kept }, isTyped, json))
             : AnswerOf(reply, isTyped);
     }
@@ -140,9 +140,6 @@ internal sealed class ActionHandlers(EndpointServices services)
             await services.Loop.ReadAsync(cluster => KeyActions.Choose(line, cluster.Simulator));
         return refusal ?? await RunAsync(chosen);
     }
-
-    private ValueTask<string?> DescribeExpectSetAsync() => services.Loop.ReadAsync(cluster =>
-        SharedCluster.DescribeExpectSet(cluster.Simulator.Options.Changes).SingleOrDefault());
 
     private ActionRefusal? RefuseIfForbidden(string line)
     {

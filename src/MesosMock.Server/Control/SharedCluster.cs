@@ -23,10 +23,25 @@ internal static class SharedCluster
                 $"somebody else has reset the cluster, or restarted the mock; {OneAtATime}")
             : null;
 
-    /// <summary>Names the values of <c>expect set</c>, which a test may have left for the next one.
-    /// </summary>
-    /// <returns>None without such values.</returns>
-    public static string[] DescribeExpectSet(ExpectationChanges changes)
+    /// <summary>Names what a reset keeps, since a test may have left it for the next one.</summary>
+    /// <param name="changes">The values of <c>expect set</c>.</param>
+    /// <param name="breakpoints">The expressions of the breakpoints.</param>
+    /// <returns>A line for each of the two kinds that is present.</returns>
+    public static string[] DescribeKept(
+        ExpectationChanges changes, IEnumerable<string> breakpoints) =>
+        [.. DescribeExpectSet(changes), .. DescribeBreakpoints([.. breakpoints])];
+
+    private static string[] DescribeBreakpoints(string[] expressions)
+    {
+        var lines = expressions.Select(expression => $"\"{BreakActions.Noun} {expression}\"");
+        var list = SafeText.Of(string.Join(", ", lines));
+        var verb = expressions is [_] ? "is" : "are";
+        return expressions is []
+            ? []
+            : [$"{list} {verb} still set; a reset keeps breakpoints until \"break clear\""];
+    }
+
+    private static string[] DescribeExpectSet(ExpectationChanges changes)
     {
         var values = changes.Values.Where(pair => pair.Value != FrameworkDesign.Unstated)
             .Select(pair => $"{pair.Key}={ActionLexer.Quote(pair.Value)}");

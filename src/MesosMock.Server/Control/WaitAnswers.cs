@@ -122,8 +122,12 @@ internal sealed class WaitAnswers(EndpointServices services)
 
     private async Task<string[]> FindNotesAsync()
     {
-        var changes = await services.Loop.ReadAsync(cluster => cluster.Simulator.Options.Changes);
-        return [.. SharedCluster.DescribeExpectSet(changes), .. services.Options.Differences];
+        // A test knows the breakpoints that it has set itself.
+        var inherited = services.Options.Predecessor?.Breakpoints ?? [];
+        var kept = await services.Loop.ReadAsync(cluster => SharedCluster.DescribeKept(
+            cluster.Simulator.Options.Changes,
+            cluster.Simulator.Breakpoints.All.Select(one => one.Text).Intersect(inherited)));
+        return [.. kept, .. services.Options.Differences];
     }
 
     private static string? FindEarlyEnd(PendingWait wait)

@@ -57,6 +57,26 @@ public sealed class SharedMockTests
     }
 
     [Fact]
+    public async Task A_reset_and_a_report_name_the_breakpoints_of_an_earlier_test()
+    {
+        await using var mock = await MockCluster.StartAsync();
+        await mock.ActAsync("break event(UPDATE,state=FAILED)");
+        await using var next = await MockCluster.ConnectAsync(mock.Url, Patient);
+
+        var reset = await next.ResetAsync();
+        await next.ActAsync("break call(ACCEPT)");
+        var failure = await Assert.ThrowsAsync<ExpectationException>(
+            () => next.WaitForAsync("call(KILL)", TimeSpan.Zero));
+        await next.ActAsync("break clear");
+
+        const string Note = "\"break event(UPDATE,state=FAILED)\" is still set";
+        Assert.StartsWith(Note, reset.Warning);
+        Assert.Contains(Note, failure.Message);
+        Assert.DoesNotContain("break call(ACCEPT)\"", failure.Message);
+        Assert.Null((await next.ResetAsync()).Warning);
+    }
+
+    [Fact]
     public async Task Requests_during_resets_wait_for_the_fresh_cluster()
     {
         await using var mock = await MockCluster.StartAsync();
