@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;
@@ -41,7 +42,7 @@ internal sealed class EndpointMap
             var handler = reads.Guard(row, row.Create(services));
             _endpoints.Add(row.Path, new ServedEndpoint(row, handler));
             _processes.Add(FirstSegment(row.Path).ToString());
-            if (HasOldNames(services.Version) && WithOldName.Contains(row.Path))
+            if (MesosVersions.HasOldNames(services.Version) && WithOldName.Contains(row.Path))
             {
                 _endpoints.Add($"{row.Path}.json", _endpoints[row.Path]);
             }
@@ -104,15 +105,6 @@ internal sealed class EndpointMap
         }
 
         return _unknown;
-    }
-
-    /// <summary>Whether this Mesos version still has the endpoint names that end in <c>.json</c>
-    /// (removed in 1.8.0, see Mesos CHANGELOG).</summary>
-    private static bool HasOldNames(string version)
-    {
-        // .NET cannot parse a single number such as "1" as a version.
-        var padded = $"{version}.0";
-        return Version.TryParse(padded, out var parsed) && parsed < new Version(1, 8);
     }
 
     private static ReadOnlySpan<char> FirstSegment(ReadOnlySpan<char> path)

@@ -153,7 +153,7 @@ internal sealed class AgentRegistration(Simulator simulator)
 
     private void PublishAdded(Agent agent) =>
         simulator.OperatorStreams?.Publish(
-            OperatorEvents.AgentAdded(agent, simulator.Options.Version));
+            OperatorEvents.AgentAdded(agent, simulator.Options));
 
     public void Apply(Command command)
     {

@@ -40,12 +40,7 @@ public static class MasterInfos
             Version = options.Version,
             Address = new() { Hostname = options.Hostname, Ip = ip, Port = port },
             Domain = FaultDomains.Of(options.Region, options.Zone),
-            Capabilities =
-            [
-                new() { Type = MasterInfoCapabilityType.AgentUpdate },
-                new() { Type = MasterInfoCapabilityType.AgentDraining },
-                new() { Type = MasterInfoCapabilityType.QuotaV2 },
-            ],
+            Capabilities = MesosVersions.MasterCapabilitiesOf(options),
         };
     }
 

@@ -39,7 +39,7 @@ internal sealed class AgentStateEndpoint(EndpointServices services)
         Json.Member("id"u8, agent.Id.Value, ref json);
         Json.Member("pid"u8, agent.ProcessId, ref json);
         Json.Member("hostname"u8, agent.Hostname, ref json);
-        Json.Strings("capabilities"u8, AgentModel.Capabilities, ref json);
+        AgentModel.WriteCapabilities(process.Options, ref json);
         Json.Message("domain"u8, agent.Info.Domain, ref json);
         if (process.Drain is { } drain)
         {

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Simulation.Master;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -6,12 +7,6 @@ namespace MesosMock.Server.Endpoints;
 /// SlaveWriter and SlavesWriter).</summary>
 internal static class AgentModel
 {
-    public static readonly IReadOnlyList<string> Capabilities =
-    [
-        "MULTI_ROLE", "HIERARCHICAL_ROLE", "RESERVATION_REFINEMENT", "RESOURCE_PROVIDER",
-        "RESIZE_VOLUME", "AGENT_OPERATION_FEEDBACK", "AGENT_DRAINING", "TASK_RESOURCE_LIMITS",
-    ];
-
     /// <summary>Writes an agent as <c>/state</c> shows it.</summary>
     public static void Write(AgentView agent, ClusterView view, ref JsonOutput json)
     {
@@ -99,7 +94,7 @@ internal static class AgentModel
         Json.Member("active"u8, agent.IsActive, ref json);
         Json.Member("deactivated"u8, agent.IsDeactivated, ref json);
         Json.Member("version"u8, view.Options.Version, ref json);
-        Json.Strings("capabilities"u8, Capabilities, ref json);
+        WriteCapabilities(view.Options, ref json);
         if (agent.Drain is { } drain)
         {
             WriteDrain(drain, ref json);
@@ -109,6 +104,12 @@ internal static class AgentModel
         {
             Json.Member("estimated_drain_start_time_seconds"u8, start.UnixSeconds, ref json);
         }
+    }
+
+    public static void WriteCapabilities(ClusterOptions options, ref JsonOutput json)
+    {
+        var capabilities = MesosVersions.AgentCapabilitiesOf(options);
+        Json.List("capabilities"u8, capabilities, WriteCapability, ref json);
     }
 
     public static void WriteAttributes(
@@ -176,5 +177,11 @@ internal static class AgentModel
 
         Json.Member("mark_gone"u8, drain.MarkGone, ref json);
         json.EndObject();
+    }
+
+    private static void WriteCapability(AgentInfoCapability capability, ref JsonOutput json)
+    {
+        var type = capability.Type ?? AgentInfoCapabilityType.Unknown;
+        json.Word(AgentInfoCapabilityTypeCodec.Table.NameOf(type));
     }
 }

@@ -51,12 +51,12 @@ public static class OperatorEvents
     /// The AGENT_ADDED event. It shows even a deactivated agent as active, since Mesos reapplies
     /// the deactivation only after this event (src/master/master.cpp, Master::__reregisterSlave).
     /// </summary>
-    internal static Event AgentAdded(Agent agent, string version) => new()
+    internal static Event AgentAdded(Agent agent, ClusterOptions options) => new()
     {
         Type = EventType.AgentAdded,
         AgentAdded = new()
         {
-            Agent = AgentMessage.ForEvent(agent.View, version) with { Active = agent.IsConnected },
+            Agent = AgentMessage.ForEvent(agent.View, options) with { Active = agent.IsConnected },
         },
     };
 

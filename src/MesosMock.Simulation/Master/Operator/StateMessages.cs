@@ -14,7 +14,7 @@ internal static class StateItems
         cluster.Agents.Select(agent => Agent(agent, cluster));
 
     public static GetAgentsResponseAgent Agent(AgentView agent, ClusterView cluster) =>
-        Filter(AgentMessage.Of(agent, cluster.Options.Version), cluster.Rights);
+        Filter(AgentMessage.Of(agent, cluster.Options), cluster.Rights);
 
     /// <summary>The recovered agents, for which a new master waits.</summary>
     public static IEnumerable<AgentInfo> RecoveredAgents(ClusterView cluster) =>
@@ -96,23 +96,9 @@ internal static class AgentMessage
 {
     private const long NanosecondsPerSecond = 1_000_000_000;
 
-    // The capabilities that agents report (src/common/protobuf_utils.hpp,
-    // slave::Capabilities::toRepeatedPtrField).
-    private static readonly Repeated<AgentInfoCapability> AllCapabilities =
-    [
-        new() { Type = AgentInfoCapabilityType.MultiRole },
-        new() { Type = AgentInfoCapabilityType.HierarchicalRole },
-        new() { Type = AgentInfoCapabilityType.ReservationRefinement },
-        new() { Type = AgentInfoCapabilityType.ResourceProvider },
-        new() { Type = AgentInfoCapabilityType.ResizeVolume },
-        new() { Type = AgentInfoCapabilityType.AgentOperationFeedback },
-        new() { Type = AgentInfoCapabilityType.AgentDraining },
-        new() { Type = AgentInfoCapabilityType.TaskResourceLimits },
-    ];
-
     /// <summary>The agent as it appears in answers of the operator API.</summary>
-    public static GetAgentsResponseAgent Of(AgentView agent, string version) =>
-        ForEvent(agent, version) with { AgentInfo = InfoOf(agent) };
+    public static GetAgentsResponseAgent Of(AgentView agent, ClusterOptions options) =>
+        ForEvent(agent, options) with { AgentInfo = InfoOf(agent) };
 
     /// <summary>
     /// A master's answers are made from v0 messages, in which every agent reports that it keeps
@@ -121,19 +107,19 @@ internal static class AgentMessage
     public static AgentInfo InfoOf(AgentView agent) => agent.Info with { Checkpoint = true };
 
     /// <summary>The agent as it appears in events of the operator API.</summary>
-    public static GetAgentsResponseAgent ForEvent(AgentView agent, string version) => new()
+    public static GetAgentsResponseAgent ForEvent(AgentView agent, ClusterOptions options) => new()
     {
         AgentInfo = agent.Info,
         Active = agent.IsActive,
         Deactivated = agent.IsDeactivated,
-        Version = version,
+        Version = options.Version,
         Pid = agent.ProcessId,
         RegisteredTime = agent.RegisteredAt.ToTimeInfo(),
         ReregisteredTime = agent.ReregisteredAt?.ToTimeInfo(),
         TotalResources = agent.Total.ToOperatorWire(),
         AllocatedResources = RoleSums.ToOperatorWire(agent.UsedByRole),
         OfferedResources = RoleSums.ToOperatorWire(agent.OfferedByRole),
-        Capabilities = AllCapabilities,
+        Capabilities = MesosVersions.AgentCapabilitiesOf(options),
         DrainInfo = agent.Drain is { } drain ? InfoOf(drain) : null,
         EstimatedDrainStartTime = agent.DrainSentAt is { } start
             ? new TimeInfo((long)start.UnixSeconds * NanosecondsPerSecond)
