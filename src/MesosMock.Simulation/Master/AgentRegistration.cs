@@ -16,7 +16,11 @@ internal sealed class AgentRegistration(Simulator simulator)
     public Agent Add(AgentGroupOptions group)
     {
         var number = simulator.AgentTable.CountEver;
-        var agent = new AgentFactory(simulator, group, number).Make(number);
+        var factory = new AgentFactory(simulator, group, number)
+        {
+            MakesNewIds = !simulator.Options.IsOfRecordUpTo10,
+        };
+        var agent = factory.Make(number);
         Register(agent);
         return agent;
     }

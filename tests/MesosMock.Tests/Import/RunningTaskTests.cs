@@ -118,6 +118,16 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
+    public void An_added_agent_does_not_get_the_id_of_an_imported_one()
+    {
+        var cluster = Start(out _);
+
+        cluster.Act("agents add");
+
+        Assert.Equal(2, cluster.Cluster.View.Agents.DistinctBy(agent => agent.Id).Count());
+    }
+
+    [Fact]
     public void Imported_tasks_keep_their_resources_statuses_and_labels()
     {
         var cluster = Start(out _);
