@@ -100,8 +100,6 @@ internal static class Verdicts
             ? new(Verdict.Unclear, problem, new Doubt(DoubtKind.UnhealthyBefore, problem.Detail))
             : judgement;
 
-    /// <param name="pass">The judgement so far.</param>
-    /// <param name="weakness">Null if the recovery was only slow.</param>
     /// <summary>No key of <c>[framework]</c> applies to a bystander, so its verdict names none.
     /// </summary>
     public static Judgement WithoutGuesses(Judgement judgement) => judgement with
@@ -110,6 +108,8 @@ internal static class Verdicts
         Weakness = judgement.Weakness is { } weak ? weak with { Guess = Guess.None } : null,
     };
 
+    /// <param name="pass">The judgement so far.</param>
+    /// <param name="weakness">Null if the recovery was only slow.</param>
     public static Judgement Weaken(Judgement pass, Problem? weakness) =>
         pass with { Verdict = Verdict.Weak, Weakness = weakness };
 

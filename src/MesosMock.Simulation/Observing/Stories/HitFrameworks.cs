@@ -1,4 +1,3 @@
-using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Simulation.Stories;
