@@ -44,10 +44,11 @@ public sealed class AttemptCommandTests
         await mock.Control.WaitAsync("count(task(state=RUNNING)) == 8");
         await mock.Control.DoAsync("time pause");
 
-        // No replay has this second framework, so its step always finds nothing.
-        using var other = await Subscriber.SubscribeAsync(mock.Port, Subscriber.IdleInfo);
+        // No replay has this second framework, so its step always finds nothing. Under another name,
+        // the replay would be refused.
+        using var other = await Subscriber.SubscribeAsync(mock.Port, Subscriber.DemoTwinInfo);
         await mock.Control.DoAsync(
-            "tasks force task(web-1) FAILED", $"frameworks remove framework({other.FrameworkId})");
+            "tasks force task(web-1) FAILED", "frameworks remove framework(role=twin)");
         await mock.Control.DoAsync("scheduler replay");
         await Patience.UntilAsync(() =>
             Task.FromResult(mock.Errors.Contains("replay, ") ? null : mock.Errors));

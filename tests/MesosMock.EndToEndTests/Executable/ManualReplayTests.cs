@@ -40,10 +40,10 @@ public sealed class ManualReplayTests
             // replay independent of this test's pace.
             await mock.Control.WaitAsync("count(task(state=RUNNING)) == 8");
             await mock.Control.DoAsync("time pause");
-            using var other = await Subscriber.SubscribeAsync(mock.Port, Subscriber.IdleInfo);
+            using var other = await Subscriber.SubscribeAsync(mock.Port, Subscriber.DemoTwinInfo);
             await mock.Control.DoAsync(
                 "tasks force task(web-1) FAILED",
-                $"frameworks remove framework({other.FrameworkId})",
+                "frameworks remove framework(role=twin)",
                 "scheduler replay");
         }
 

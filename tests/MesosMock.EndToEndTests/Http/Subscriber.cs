@@ -17,6 +17,9 @@ internal sealed class Subscriber : IDisposable
     public const string IdleInfo =
         """{"user":"u","name":"b","capabilities":[{"type":"MULTI_ROLE"}]}""";
 
+    /// <summary>A framework with the demo's name, and with a role that the demo lacks.</summary>
+    public const string DemoTwinInfo = """{"user":"u","name":"demo","role":"twin"}""";
+
     private readonly int _port;
     private RawConnection? _calls;
 
