@@ -44,8 +44,8 @@ public sealed class AttemptCommandTests
         await mock.Control.WaitAsync("count(task(state=RUNNING)) == 8");
         await mock.Control.DoAsync("time pause");
 
-        // No replay has this second framework, so its step always finds nothing. Under another name,
-        // the replay would be refused.
+        // No replay has this second framework, so its step always finds nothing. Under another
+        // name, the replay would be refused.
         using var other = await Subscriber.SubscribeAsync(mock.Port, Subscriber.DemoTwinInfo);
         await mock.Control.DoAsync(
             "tasks force task(web-1) FAILED", "frameworks remove framework(role=twin)");
