@@ -196,10 +196,10 @@ internal static class ScenarioWriter
                 "The framework had disconnected, but here it stays; a bug may not show.");
         }
 
-        if (view.LastReconnect is { } reconnect)
+        if (DescribeReconnects(scope, view) is { } reconnects)
         {
-            yield return ("", $"No step repeats that {reconnect}.");
-            yield return ("", "If you had restarted it then, add a step with `do = 'restart'`.");
+            yield return ("", reconnects);
+            yield return ("", "If you had stopped it yourself, add a step with `do = 'restart'`.");
         }
 
         if (scope.Stories.Any(story => story.HasMoreHits))
@@ -208,6 +208,28 @@ internal static class ScenarioWriter
                 " (without the failures of other work)",
                 "The story is long, so it repeats only the failures of one piece of work.");
         }
+    }
+
+    /// <summary>Tells of the framework's returns during the tested stories; null for none.
+    /// </summary>
+    private static string? DescribeReconnects(ExportScope scope, ClusterView view)
+    {
+        var tested = view.Stories
+            .Where(story => scope.Includes(story.Sequence) && !scope.IsPreparation(story.Sequence));
+        var returns = (
+            from reconnect in view.Reconnects
+            let story = tested.LastOrDefault(one => reconnect.Stories.Contains(one.Sequence))
+            where story is not null
+            select (Reconnect: reconnect, Story: story)).ToList();
+        if (returns is not [var first, ..])
+        {
+            return null;
+        }
+
+        var after = Seconds((first.Reconnect.Time - first.Story.Time) / view.Options.Speed);
+        var more = returns.Count > 1 ? $" It came back {returns.Count} times in all." : "";
+        var title = StoryChoice.Of(first.Story).Title;
+        return $"{after} after \"{title}\", {first.Reconnect.Describe()}.{more}";
     }
 
     /// <summary>The user may have changed the expectation since a scenario was written.</summary>

@@ -108,6 +108,13 @@ internal static class StoryCopies
         Framework = codec.TextOrNull(source?.Framework),
     };
 
+    public static Reconnect CopyReconnect(ViewCodec codec, Reconnect? source) => new(
+        codec.Number(source?.Time),
+        codec.Name(source?.Framework),
+        codec.Number(source?.Kind),
+        codec.Text(source?.Process),
+        codec.List(source?.Stories, (part, item) => part.Number<long>(item, "story")));
+
     private static ManualStop CopyStop(ViewCodec codec, ManualStop? source) => new(
         codec.Number(source?.Sequence),
         codec.Number(source?.Time),

@@ -63,7 +63,7 @@ public sealed partial class ClusterView
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
         DebuggerStops = simulator.Observers.DebuggerStops.All;
-        LastReconnect = simulator.Observers.ManualStops.LastReconnect;
+        Reconnects = simulator.Observers.ManualStops.Reconnects;
         StartedAt = simulator.Started;
         Scheduler = simulator.Observers.Scheduler.TakeSnapshot();
         FrameworkFlags = simulator.Observers.Scheduler.Flags;
@@ -89,8 +89,8 @@ public sealed partial class ClusterView
     /// <summary>The times in which the tested framework stood still.</summary>
     internal IReadOnlyList<DebuggerStop> DebuggerStops { get; }
 
-    /// <inheritdoc cref="ManualStops.LastReconnect"/>
-    internal string? LastReconnect { get; }
+    /// <inheritdoc cref="ManualStops.Reconnects"/>
+    internal IReadOnlyList<Reconnect> Reconnects { get; }
 
     /// <summary>The breakpoints; null if the mock is too old to have them.</summary>
     internal BreakView? Breaks { get; }

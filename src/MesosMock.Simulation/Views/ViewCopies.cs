@@ -60,7 +60,7 @@ public sealed partial class ClusterView
         RequestNotes = codec.List(source?.RequestNotes, TrafficCopies.CopyRequestNote);
         GivesUpAt = codec.NumberOrNull(source?.GivesUpAt);
         Refusals = codec.List(source?.Refusals, HealthCopies.CopyRefusal);
-        LastReconnect = codec.TextOrNull(source?.LastReconnect);
+        Reconnects = codec.List(source?.Reconnects, StoryCopies.CopyReconnect);
     }
 
     /// <summary>Where the released format has the played scenario without a process.</summary>

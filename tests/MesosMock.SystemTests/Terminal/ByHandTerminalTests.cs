@@ -56,6 +56,32 @@ public sealed class ByHandTerminalTests
         Assert.Equal([1, 0], runs.Select(run => run.ExitCode));
     }
 
+    [FactWith("tmux", "python3")]
+    public async Task A_restart_without_a_leader_is_found_by_the_process_and_is_exported()
+    {
+        await using var screen = await TmuxScreen.OpenAsync();
+        await using var second = await TmuxScreen.OpenAsync();
+        var framework = Path.Combine(second.Folder, "framework.py");
+        await File.WriteAllTextAsync(framework, Recipe.TextOf(CrashesAtDrop.Sample));
+        await screen.EnterAsync($"cd {screen.Folder}");
+        await screen.StartMockAsync("--like-mesos --seed 7");
+        var start = $"{Start} {screen.Url.GetLeftPart(UriPartial.Authority)}";
+        await second.EnterAsync($"cd {second.Folder}; {start}");
+        await screen.WaitForAsync("3 tasks running");
+
+        // The framework has no stream that could end with it.
+        await screen.TypeAsync(":master failover --gap 1h\r");
+        await screen.WaitForAsync("no master leads");
+        await second.PressAsync("C-c");
+        await screen.WaitForAsync("the process of sample-python ended");
+        await screen.PressAsync("u");
+        await second.EnterAsync(start);
+        await screen.WaitForAsync("✓ pass");
+        await screen.PressAsync("E", "Enter");
+
+        await screen.WaitForAsync("do = \"restart\"");
+    }
+
     [FactWith("tmux")]
     public async Task A_remote_console_at_a_control_port_names_the_masters_URL_for_frameworks()
     {

@@ -35,6 +35,33 @@ public sealed class StopRulesTests
     }
 
     [Theory]
+    [InlineData("id name same", ReconnectKind.SameProcess)]
+    [InlineData("name same", ReconnectKind.SameProcess)]
+    [InlineData("id relay", ReconnectKind.BehindRelay)]
+    [InlineData("name relay", ReconnectKind.BehindRelay)]
+    [InlineData("name hidden", ReconnectKind.ProcessHidden)]
+    [InlineData("id name", ReconnectKind.EarlierProcessHidden)]
+    [InlineData("name crash", ReconnectKind.AfterCrash)]
+    [InlineData("name", null)]
+    [InlineData("same", null)]
+    [InlineData("hidden", null)]
+    internal void The_facts_decide_whether_a_return_is_named(string row, ReconnectKind? expected)
+    {
+        var words = row.Split(' ');
+        var facts = new ReconnectFacts
+        {
+            HasSameId = words.Contains("id"),
+            HasSameName = words.Contains("name"),
+            IsSameProcess = words.Contains("same"),
+            IsRelay = words.Contains("relay"),
+            IsProcessHidden = words.Contains("hidden"),
+            FollowsCrash = words.Contains("crash"),
+        };
+
+        Assert.Equal(expected, StopRules.FindDoubt(facts));
+    }
+
+    [Theory]
     [InlineData("pending", true)]
     [InlineData("pending id", true)]
     [InlineData("pending cause id", true)]

@@ -18,13 +18,4 @@ internal sealed record ClientProcess(int Id, long Start, string Name)
     public string Title => $"{Name} (pid {Id})";
 
     public bool IsSameAs(ClientProcess? other) => Id == other?.Id && Start == other.Start;
-
-    /// <summary>Tells why a framework's return through this process does not count as a restart.
-    /// </summary>
-    public string DescribeReconnect(string framework) => this switch
-    {
-        { IsWatchable: true } => $"{framework} reconnected from the same process, {Title}",
-        { IsRelay: true } => $"{framework} reconnected or restarted behind {Title}",
-        _ => $"{framework} reconnected or restarted; the mock cannot see its process",
-    };
 }

@@ -31,6 +31,8 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     /// </summary>
     public static readonly TimeSpan CrashTime = TimeSpan.FromSeconds(0.5);
 
+    private const int ReconnectsMax = 200;
+
     private FrameworkId _stoppedId;
     private TimeSpan _stoppedAt;
     private StopFacts _facts;
@@ -51,9 +53,9 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     /// <summary>The newest process whose end the server has seen; null for none.</summary>
     public ClientProcess? Ended { get; set; }
 
-    /// <summary>Tells of the newest return that was not counted as a restart, and so is in no
-    /// export; null for none.</summary>
-    public string? LastReconnect { get; private set; }
+    /// <summary>The newest returns during a story that were not counted as restarts, oldest first.
+    /// </summary>
+    public IReadOnlyList<Reconnect> Reconnects { get; private set; } = [];
 
     /// <summary>Whether the mock sees the framework's process, and that runs.</summary>
     public bool IsProcessRunning => Watched is not null;
@@ -108,19 +110,19 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         // A framework looks like a relay while a client uses its own API.
         var isSameProcess = Watched?.IsSameAs(subscribe.Process) is true;
         var process = isSameProcess ? Watched : subscribe.Process;
-        var isKnown = _subscriber?.Id == framework.Id;
-        if (isKnown && Watched is not null && process is { IsWatchable: true } && !isSameProcess)
+        var hasSameId = _subscriber?.Id == framework.Id;
+        if (hasSameId && Watched is not null && process is { IsWatchable: true } && !isSameProcess)
         {
             // The new process is there before the old one has ended.
             TryBeginWithoutProcess(framework, entry - 1);
         }
 
-        var isRestart = false;
+        StopReason? reason = null;
         if (Last is { Return: null } stop && framework.Info.Name == stop.Framework)
         {
             var back = new ManualReturn(entry, simulator.Now, framework.Id == _stoppedId);
             End(stop, back, isSameProcess);
-            isRestart = Reason is StopReason.User or StopReason.RestartAfterCrash;
+            reason = Reason;
         }
 
         if (!Follows(framework.Info.Name))
@@ -128,18 +130,36 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
             return;
         }
 
-        // A restart that the mock has missed may also have cost the framework its id.
-        var mayHideRestart = isSameProcess || process is { IsWatchable: false };
-        var isBack = isKnown || (_subscriber is not null && mayHideRestart);
+        var facts = new ReconnectFacts
+        {
+            HasSameId = hasSameId,
+            HasSameName = _subscriber?.Info.Name == framework.Info.Name,
+            IsSameProcess = isSameProcess,
+            IsRelay = process is { IsRelay: true },
+            IsProcessHidden = process == ClientProcess.Hidden,
+            FollowsCrash = reason == StopReason.Crash,
+        };
+        var isRestart = reason is StopReason.User or StopReason.RestartAfterCrash;
         _subscriber = framework;
         Watched = process is { IsWatchable: true } ? process : null;
-        if (isBack && !isRestart && process is not null)
+        if (!isRestart && process is not null && StopRules.FindDoubt(facts) is { } kind)
         {
-            // Only the user knows whether the mock has watched the right process.
-            var reconnect = mayHideRestart ? process : ClientProcess.Hidden;
-            LastReconnect = StorySteps.Keep(reconnect.DescribeReconnect(framework.Info.Name));
-            Tell(framework.Info.Name, new(StoryStepKind.Cluster, LastReconnect));
+            AddReconnect(framework.Info.Name, kind, process);
         }
+    }
+
+    private void AddReconnect(string framework, ReconnectKind kind, ClientProcess process)
+    {
+        var followed = FindStories(framework).Where(story => story.IsFollowed);
+        long[] stories = [.. followed.Select(story => story.Head.Sequence)];
+        if (stories is [])
+        {
+            return;
+        }
+
+        var reconnect = new Reconnect(simulator.Now, framework, kind, process.Title, stories);
+        Reconnects = [.. Reconnects.TakeLast(ReconnectsMax - 1), reconnect];
+        Tell(framework, new(StoryStepKind.Cluster, reconnect.Describe()));
     }
 
     private bool IsStopped(Framework framework) =>
@@ -151,8 +171,8 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     {
         // A process that has long outlived its stream has not crashed with it.
         var endsWithStream = simulator.Observers.RealTime.Now - _stoppedAt < Steadiness.ExitTime;
-        var isKnown = Reason == StopReason.User || (Reason == StopReason.Crash && endsWithStream);
-        if (IsStopped(framework) && isKnown)
+        var isOneStop = Reason == StopReason.User || (Reason == StopReason.Crash && endsWithStream);
+        if (IsStopped(framework) && isOneStop)
         {
             _facts = _facts with { HasProcessEnded = true };
             return false;

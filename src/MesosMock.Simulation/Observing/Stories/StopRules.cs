@@ -55,6 +55,24 @@ internal readonly record struct ReturnFacts
     public bool IsPending { get; init; }
 }
 
+/// <summary>What the mock sees at a SUBSCRIBE that is no restart.</summary>
+internal readonly record struct ReconnectFacts
+{
+    /// <summary>The framework of the SUBSCRIBE before had the same id.</summary>
+    public bool HasSameId { get; init; }
+
+    public bool HasSameName { get; init; }
+
+    public bool IsSameProcess { get; init; }
+
+    public bool IsRelay { get; init; }
+
+    public bool IsProcessHidden { get; init; }
+
+    /// <summary>It ends a stop whose reason is <see cref="StopReason.Crash"/>.</summary>
+    public bool FollowsCrash { get; init; }
+}
+
 /// <summary>The rules for a stop by hand, as docs/contributing/EXPORTS.md lists them. The first
 /// row that fits decides.</summary>
 internal static class StopRules
@@ -68,6 +86,19 @@ internal static class StopRules
         { HasProcessEnded: true } => StopReason.User,
         { FollowsFault: true } => StopReason.Fault,
         _ => StopReason.User,
+    };
+
+    /// <summary>Why a return may hide a restart; null for a new framework. A missed restart may
+    /// also have cost the framework its id.</summary>
+    public static ReconnectKind? FindDoubt(ReconnectFacts facts) => facts switch
+    {
+        { HasSameId: false, HasSameName: false } => null,
+        { IsSameProcess: true } => ReconnectKind.SameProcess,
+        { IsRelay: true } => ReconnectKind.BehindRelay,
+        { IsProcessHidden: true } => ReconnectKind.ProcessHidden,
+        { FollowsCrash: true } => ReconnectKind.AfterCrash,
+        { HasSameId: true } => ReconnectKind.EarlierProcessHidden,
+        _ => null,
     };
 
     /// <summary>Whether a test repeats a restart. It does not if that only ended the debugging.
