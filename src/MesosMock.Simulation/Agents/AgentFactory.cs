@@ -36,9 +36,6 @@ internal sealed class AgentFactory
     /// <summary>Whether agents offer all their ports even if tasks are real.</summary>
     public bool KeepsPorts { get; init; }
 
-    /// <summary>Whether the group's ids are taken, since its own agents have them.</summary>
-    public bool MakesNewIds { get; init; }
-
     /// <summary>Creates an agent of the group; numbers start at 0.</summary>
     public Agent Make(int number)
     {
@@ -46,7 +43,7 @@ internal sealed class AgentFactory
         // stays the agent's index.
         var id = _simulator.Ids.NewAgentId();
         var indexInGroup = number - _firstNumber;
-        if (indexInGroup < _ids.Length && !MakesNewIds)
+        if (indexInGroup < _ids.Length)
         {
             id = new AgentId(_ids[indexInGroup]);
         }

@@ -37,6 +37,24 @@ internal static class AgentTexts
             : pattern.Replace(Number, $"{number}", StringComparison.Ordinal);
     }
 
+    /// <summary>The group of an agent that is added later. It lacks the ids, host names and
+    /// addresses that belong to single agents of the group.</summary>
+    public static AgentGroupOptions WithoutTaken(AgentGroupOptions group)
+    {
+        var isCopied = group.Ids.Length > 0;
+        var isPattern = group.Hostname == Loopback
+            || group.Hostname.Contains(Number, StringComparison.Ordinal);
+        var keepsName = isPattern || IsShared(group.Hostname);
+        return group with
+        {
+            Ids = "",
+            Hostname = keepsName ? group.Hostname : new AgentGroupOptions().Hostname,
+            AdvertiseIp = IsShared(group.AdvertiseIp ?? "") ? group.AdvertiseIp : null,
+        };
+
+        bool IsShared(string text) => Split(text).Length == 1 && !isCopied;
+    }
+
     /// <summary>An agent's own loopback address. Addresses count up from 127.1.0.1, using 250
     /// values of each octet.</summary>
     public static string LoopbackAddressOf(int number)

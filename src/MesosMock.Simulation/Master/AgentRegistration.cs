@@ -16,10 +16,7 @@ internal sealed class AgentRegistration(Simulator simulator)
     public Agent Add(AgentGroupOptions group)
     {
         var number = simulator.AgentTable.CountEver;
-        var factory = new AgentFactory(simulator, group, number)
-        {
-            MakesNewIds = !simulator.Options.IsOfRecordUpTo10,
-        };
+        var factory = new AgentFactory(simulator, AgentTexts.WithoutTaken(group), number);
         var agent = factory.Make(number);
         Register(agent);
         return agent;
