@@ -45,7 +45,7 @@ internal static class MesosVersions
     private static IEnumerable<T> KnownTo<T>(
         ClusterOptions options, (Version Since, T Capability)[] all)
     {
-        var version = options.IsOfRecordUpTo10 ? Newest : Parse(options.Version);
+        var version = Parse(options.Version);
         return all.Where(row => row.Since <= version).Select(row => row.Capability);
     }
 
