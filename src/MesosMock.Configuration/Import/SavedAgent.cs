@@ -142,10 +142,10 @@ internal sealed class SavedAgentReader(ImportNotes notes, bool isForRun)
                 var (region, zone) = DomainOf(value);
                 return agent with { Region = region, Zone = zone };
             case "active" when value.ValueKind == JsonValueKind.False:
-                notes.Add(Noun, "disconnected there, connected here");
+                notes.Add(Noun, "inactive there, active here");
                 break;
             case "deactivated" when value.ValueKind == JsonValueKind.True:
-                notes.Add(Noun, "deactivated there, active here");
+                notes.Add(Noun, "deactivated there, not here");
                 break;
             case "drain_info":
                 notes.Add(Noun, "drained or draining there, not here");

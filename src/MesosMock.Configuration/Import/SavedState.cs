@@ -224,7 +224,7 @@ internal sealed class SavedStateReader
             case "frameworks":
                 Notes.Add(
                     "framework",
-                    "left out with its tasks, which --from-state starts --with-tasks",
+                    "left out with its tasks; --from-state FILE --with-tasks copies them",
                     _json.SkipAndCountItems());
                 break;
             case "completed_frameworks" or "unregistered_frameworks" or "tasks" or "orphan_tasks"

@@ -121,7 +121,7 @@ internal sealed class SavedTasks(ImportNotes notes)
 
         if (state != TaskState.Running)
         {
-            notes.Add(Noun, "on its way to another state there, running here");
+            notes.Add(Noun, "staging, starting or being killed there, running here");
         }
 
         var isOfGetState = task.Find("task_id") is not null;
@@ -184,7 +184,7 @@ internal sealed class SavedTasks(ImportNotes notes)
             _executors.RemoveAll(executor => !busy.Contains(KeyOf(executor))));
         notes.Add(
             "executor",
-            "command left out; that of GET_STATE is taken",
+            "command left out; import GET_STATE to keep it",
             _withLostCommand.Count(busy.Contains));
     }
 
@@ -212,7 +212,7 @@ internal sealed class SavedTasks(ImportNotes notes)
     {
         if (task.Find("limits") is not null && record.Limits.Count == 0)
         {
-            notes.Add(Noun, "limits left out; those of GET_STATE are taken");
+            notes.Add(Noun, "limits left out; import GET_STATE to keep them");
         }
 
         var hasExecutor = !string.IsNullOrEmpty(record.ExecutorId?.Value);

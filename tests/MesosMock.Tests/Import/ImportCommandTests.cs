@@ -123,8 +123,8 @@ public sealed class ImportCommandTests
             """,
             answer.Output);
         Assert.Equal(
-            (0, $"{file.Path}: 1 framework: left out with its tasks, which --from-state starts "
-                + "--with-tasks\n"),
+            (0, $"{file.Path}: 1 framework: left out with its tasks; --from-state FILE "
+                + "--with-tasks copies them\n"),
             (answer.Code, answer.Error));
     }
 

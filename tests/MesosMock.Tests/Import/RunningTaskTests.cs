@@ -67,7 +67,7 @@ public sealed class RunningTaskTests
                 "tasks take unreserved resources, since /state does not tell which reservations "
                     + "they hold; GET_STATE does",
                 "2 completed tasks: left out",
-                "1 task: on its way to another state there, running here",
+                "1 task: staging, starting or being killed there, running here",
                 "1 task: ended there, left out",
                 "1 framework: left out without tasks, as a new master does not know it",
             ],
@@ -86,7 +86,7 @@ public sealed class RunningTaskTests
     [InlineData(
         "\"name\": \"x\"",
         """ "command": {"value": "./run"} """,
-        "1 executor: command left out; that of GET_STATE is taken")]
+        "1 executor: command left out; import GET_STATE to keep it")]
     [InlineData("web.2", "web.1", "1 task: left out, as an earlier task has its id")]
     [InlineData(
         "\"frameworks\":",
@@ -118,13 +118,15 @@ public sealed class RunningTaskTests
     }
 
     [Fact]
-    public void An_added_agent_does_not_get_the_id_of_an_imported_one()
+    public void An_added_agent_gets_neither_the_id_nor_the_host_name_of_an_imported_one()
     {
         var cluster = Start(out _);
 
         cluster.Act("agents add");
 
-        Assert.Equal(2, cluster.Cluster.View.Agents.DistinctBy(agent => agent.Id).Count());
+        var agents = cluster.Cluster.View.Agents;
+        Assert.Equal(2, agents.DistinctBy(agent => agent.Id).Count());
+        Assert.Equal(2, agents.DistinctBy(agent => agent.Info.Hostname).Count());
     }
 
     [Fact]

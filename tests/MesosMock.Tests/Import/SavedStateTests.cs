@@ -90,7 +90,7 @@ public sealed class SavedStateTests
             [
                 "cluster left out",
                 "the master's flags left out, but for allocation_interval and offer_timeout",
-                "1 agent: disconnected there, connected here",
+                "1 agent: inactive there, active here",
                 "1 agent: colour left out",
                 "1 agent: not registered again, so left out",
                 "2 completed frameworks: left out",
