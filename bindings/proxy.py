@@ -1,9 +1,10 @@
-"""proxy.py PID URL [--late] [--pass] [ROUTE STATUS BODY]...: a proxy for cases.json.
+"""proxy.py PID URL [--late] [--pass] [--cut] [ROUTE STATUS BODY]...: a proxy for cases.json.
 
 It prints its address, and serves the mock at URL below /b until the process PID ends. Each triple
 replaces one answer of a route; the status 0 closes the connection. With --late, the port refuses
 connections for a second. With --pass, the mock still gets a request whose answer is replaced. As
-nginx does, the proxy answers 502 if the mock refuses the connection.
+nginx does, the proxy answers 502 if the mock refuses the connection. With --cut, a replaced answer
+lacks its last byte.
 """
 
 import http.client
@@ -18,7 +19,8 @@ PREFIX = "/b"
 pid, url, *words = sys.argv[1:]
 is_late = "--late" in words
 passes_all = "--pass" in words
-words = [word for word in words if word not in ("--late", "--pass")]
+cuts = "--cut" in words
+words = [word for word in words if word not in ("--late", "--pass", "--cut")]
 replacements = list(zip(words[::3], words[1::3], words[2::3]))
 
 
@@ -35,7 +37,7 @@ class Handler(BaseHTTPRequestHandler):
                 replacements.remove(replacement)
                 if passes_all:
                     self.ask_mock(body)
-                self.answer(int(status), [], text.encode())
+                self.answer(int(status), [], text.encode(), is_cut=cuts)
                 return
 
         self.answer(*self.ask_mock(body))
@@ -53,14 +55,16 @@ class Handler(BaseHTTPRequestHandler):
         headers = [pair for pair in response.getheaders() if pair[0].startswith("MesosMock-")]
         return response.status, headers, response.read()
 
-    def answer(self, status: int, headers: list[tuple[str, str]], body: bytes) -> None:
+    def answer(
+        self, status: int, headers: list[tuple[str, str]], body: bytes, is_cut: bool = False
+    ) -> None:
         if status == 0:
             return
         self.send_response(status)
         for name, value in [*headers, ("Content-Length", str(len(body)))]:
             self.send_header(name, value)
         self.end_headers()
-        self.wfile.write(body)
+        self.wfile.write(body[:-1] if is_cut else body)
 
 
 server = ThreadingHTTPServer(("127.0.0.1", 0), Handler, bind_and_activate=False)

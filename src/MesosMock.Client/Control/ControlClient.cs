@@ -79,7 +79,10 @@ public sealed class ControlClient : IDisposable
     /// <param name="line">For example <c>agents kill agent(S2)</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     /// <returns>What the action did.</returns>
-    /// <exception cref="ControlException">The line is invalid or not possible now.</exception>
+    /// <exception cref="ControlException">The line is invalid or not possible now. After a proxy's
+    /// status of 500 or above, the action may have run.</exception>
+    /// <exception cref="HttpRequestException">There is no answer. The action may have run, unless
+    /// the connection was refused.</exception>
     public Task<ActionReport> ActAsync(
         string line, CancellationToken cancellationToken = default) =>
         ActAsync(line, targets: null, parameters: [], cancellationToken);
@@ -90,7 +93,10 @@ public sealed class ControlClient : IDisposable
     /// <param name="parameters">Parameters by name.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     /// <returns>What the action did.</returns>
-    /// <exception cref="ControlException">The action is invalid, or not possible now.</exception>
+    /// <exception cref="ControlException">The action is invalid, or not possible now. After a
+    /// proxy's status of 500 or above, it may have run.</exception>
+    /// <exception cref="HttpRequestException">There is no answer. The action may have run, unless
+    /// the connection was refused.</exception>
     public Task<ActionReport> ActAsync(
         string action,
         string? targets,

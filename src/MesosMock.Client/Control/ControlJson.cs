@@ -65,8 +65,8 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
     {
         ({ } denial, _) => new(Status, denial, nearest: []),
 
-        // Only a proxy has these statuses, and its page may be JSON with an error, too.
-        _ when Status is 502 or 504 => null,
+        // A proxy's page may be JSON with an error, too, but it lacks this list.
+        (_, { Nearest: null }) when Status >= 500 => null,
         (_, { Error: { } message } error) => new(Status, message, error.Nearest ?? [])
         {
             ShownMessage = error.ShownError,

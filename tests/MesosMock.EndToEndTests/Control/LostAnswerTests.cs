@@ -12,6 +12,7 @@ public sealed class LostAnswerTests
 {
     private const string InDoubt = "the action may or may not have run: ";
     private const int BadGateway = 502;
+    private const int Unavailable = 503;
     private const int GatewayTimeout = 504;
     private const int Broken = 0;
 
@@ -19,6 +20,7 @@ public sealed class LostAnswerTests
     {
         { BadGateway, true, $"{InDoubt}HTTP 502 from " },
         { BadGateway, false, $"{InDoubt}HTTP 502 from " },
+        { Unavailable, true, $"{InDoubt}HTTP 503 from " },
         { GatewayTimeout, true, $"{InDoubt}HTTP 504 from " },
         { Broken, true, $"{InDoubt}http://127.0.0.1:" },
         { Broken, false, $"{InDoubt}http://127.0.0.1:" },
@@ -49,7 +51,7 @@ public sealed class LostAnswerTests
             await MockCommand.RunAsync("ctl", "--url", $"{proxy.Url}", "cluster reset");
 
         Assert.Equal(status == Broken ? 3 : 1, code);
-        Assert.Contains($"mesosmock: {message}", errors);
+        Assert.StartsWith($"mesosmock: {message}", errors);
         Assert.Equal(1, proxy.Requests);
     }
 

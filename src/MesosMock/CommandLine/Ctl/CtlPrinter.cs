@@ -163,7 +163,13 @@ internal sealed record CtlPrinter(
     private int PrintWith(ControlResponse answer, Action<JsonElement> print)
     {
         var isOurs = answer.IsObject || answer is { IsGood: true, Text: "" };
-        if (IsJson && isOurs && !answer.IsInDoubt)
+        var isOfProxy = answer is { Status: >= 500, Refusal: null };
+        if (isOfProxy || (!isOurs && answer.Denial is null))
+        {
+            return PrintForeign(answer);
+        }
+
+        if (IsJson && isOurs)
         {
             Context.Output.WriteLine(answer.Text.TrimEnd('\n'));
             var isLineOfScript = Place != CommandLineProgram.Name;
@@ -193,12 +199,17 @@ internal sealed record CtlPrinter(
             PrintRefusal(document.RootElement);
             return CodeOf(answer);
         }
-        catch (Exception error) when (error is JsonException or KeyNotFoundException)
+        catch (Exception error)
+            when (error is JsonException or KeyNotFoundException or InvalidOperationException)
         {
-            // Another server, or a mock without a control API, listens at this address.
-            Context.Error.WriteLine($"{Place}: {DescribeForeign(answer)}");
+            return PrintForeign(answer);
         }
+    }
 
+    // Another server, or a mock without a control API, listens at this address.
+    private int PrintForeign(ControlResponse answer)
+    {
+        Context.Error.WriteLine($"{Place}: {DescribeForeign(answer)}");
         return ExitCodes.Refused;
     }
 
