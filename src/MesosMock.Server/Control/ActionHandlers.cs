@@ -7,6 +7,8 @@ namespace MesosMock.Server.Control;
 /// actions.</summary>
 internal sealed class ActionHandlers(EndpointServices services)
 {
+    private readonly RepeatedRequests _repeats = new();
+
     public static Task<ControlAnswer?> ListAsync(HttpContext context) =>
         Task.FromResult<ControlAnswer?>(ControlAnswer.Create(WriteCatalogue));
 
@@ -17,47 +19,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
-        if (services.ForbidAction(line) is { } forbidden)
-        {
-            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
-        }
-
-        var isReset = ActionCatalogue.Read(line, out _)?.Name == ClusterActions.Reset;
-        var ofOtherCluster = isReset ? null : SharedCluster.RefuseIfReplaced(context, services);
-        var refusal = ofOtherCluster ?? await LockOutGuard.RefuseAsync(context, services, line);
-        if (refusal is not null)
-        {
-            return refusal;
-        }
-
-        var isTyped = IsTyped(context);
-
-        // Reply only after the action has run, so that the client's next request sees its effect.
-        var reply = isTyped ? await RunAsync(line) : await RunForKeyAsync(line);
-        var replaces = reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true };
-        if (replaces)
-        {
-            // This connection leads to the old cluster.
-            context.Response.Headers.Connection = "close";
-        }
-
-        if (reply.Content is ReplyContent.Action { Result.Facts: { NeedsSupervisor: true } facts }
-            && services.Options.Scheduler is { } supervisor
-            && await supervisor.SettleAsync(facts, context.RequestAborted) is { } failure)
-        {
-            return ControlAnswer.Refuse(StatusCodes.Status409Conflict, failure);
-        }
-
-        // Two resets at once share one fresh cluster, and only one test may go on with it.
-        if (replaces && services.End.TryClaimSuccessor())
-        {
-            context.Response.Headers[SharedCluster.Header] = services.NextClusterId;
-        }
-
-        var kept = isReset ? string.Join(". ", services.End.Kept) : "";
-        return kept is not "" && reply.Content is ReplyContent.Action { Result: var result }
-            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, isTyped, json))
-            : AnswerOf(reply, isTyped);
+        return await _repeats.RunOnceAsync(context, line, () => RunLineAsync(context, line));
     }
 
     /// <summary>Runs an action line that is not forbidden.</summary>
@@ -133,6 +95,51 @@ internal sealed class ActionHandlers(EndpointServices services)
         ActionCatalogue.Read(line, out _) is { Danger: Danger.Final } action
             ? ActionText.WarnOf(action, undoKey: "Undo")
             : null;
+
+    private async Task<ControlAnswer?> RunLineAsync(HttpContext context, string line)
+    {
+        if (services.ForbidAction(line) is { } forbidden)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status403Forbidden, forbidden);
+        }
+
+        var isReset = ActionCatalogue.Read(line, out _)?.Name == ClusterActions.Reset;
+        var ofOtherCluster = isReset ? null : SharedCluster.RefuseIfReplaced(context, services);
+        var refusal = ofOtherCluster ?? await LockOutGuard.RefuseAsync(context, services, line);
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var isTyped = IsTyped(context);
+
+        // Reply only after the action has run, so that the client's next request sees its effect.
+        var reply = isTyped ? await RunAsync(line) : await RunForKeyAsync(line);
+        var replaces = reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true };
+        if (replaces)
+        {
+            // This connection leads to the old cluster.
+            context.Response.Headers.Connection = "close";
+        }
+
+        if (reply.Content is ReplyContent.Action { Result.Facts: { NeedsSupervisor: true } facts }
+            && services.Options.Scheduler is { } supervisor
+            && await supervisor.SettleAsync(facts, context.RequestAborted) is { } failure)
+        {
+            return ControlAnswer.Refuse(StatusCodes.Status409Conflict, failure);
+        }
+
+        // Two resets at once share one fresh cluster, and only one test may go on with it.
+        if (replaces && services.End.TryClaimSuccessor())
+        {
+            context.Response.Headers[SharedCluster.Header] = services.NextClusterId;
+        }
+
+        var kept = isReset ? string.Join(". ", services.End.Kept) : "";
+        return kept is not "" && reply.Content is ReplyContent.Action { Result: var result }
+            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, isTyped, json))
+            : AnswerOf(reply, isTyped);
+    }
 
     private async Task<CallReply> RunForKeyAsync(string line)
     {

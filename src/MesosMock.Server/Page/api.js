@@ -28,11 +28,17 @@ function keepToken(given) {
   withStorage(storage => storage.setItem(TOKEN_KEY, token));
 }
 
-/** Resolves to `{ status, body }`, or to `{ status, error }`; status 0 means no answer. */
+/**
+ * Resolves to `{ status, body }`, or to `{ status, error }`; status 0 means no answer.
+ * With `isLost`, the request may have reached the mock, but its answer has not come.
+ */
 async function call(path, request) {
   const headers = request ? { "Content-Type": "application/json" } : {};
   headers["X-Requested-With"] = "page";
   if (token) headers.Authorization = token;
+
+  // The browser repeats a POST by itself if its connection closes. The mock then runs it once.
+  if (request) headers["Idempotency-Key"] = crypto.getRandomValues(new Uint32Array(4)).join("-");
 
   let response;
   let text;
@@ -46,11 +52,17 @@ async function call(path, request) {
     });
     text = await response.text();
   } catch {
-    return { status: 0, error: "The mock does not answer." };
+    return { status: 0, error: "The mock does not answer.", isLost: true };
   }
 
   const status = response.status;
   if (status === 401) takesCredentials = response.headers.get("WWW-Authenticate") === "xBasic";
+
+  // The mock's own errors always have this member.
+  if (status >= 500 && !text.includes('"nearest":')) {
+    return { status, error: `A proxy has answered with HTTP ${status}.`, isLost: true };
+  }
+
   try {
     const body = JSON.parse(text);
     if (response.ok) return { status, body };

@@ -149,11 +149,11 @@ async function act(line, request = {}) {
   try {
     if (!await mayRun(line, request)) return false;
     const route = request.isTyped ? "actions" : "actions?typed=false";
-    const { status, body, error } = await call(route, { action: line });
+    const { status, body, error, isLost } = await call(route, { action: line });
     if (body) {
       showResult("good", line, request, `Done: ${body.shown_effect ?? body.effect}`);
-    } else if (status === 0) {
-      showResult("warn", line, request, `${error} The action may have run.`);
+    } else if (isLost) {
+      showResult("warn", line, request, `${error} The action may or may not have run.`);
     } else {
       showRefusal(line, request, error, status);
     }

@@ -164,6 +164,38 @@ test("by keyboard: focus and selection stay, and a final action asks first", asy
   await sees(page, "#agents li", /S0\s*gone/);
 });
 
+test("an action runs once if the browser sends its request twice", async t => {
+  const mock = await startMock(t);
+  const page = await open(t, mock.url);
+  const before = (await mock.state()).agents.length;
+  await page.route("**/v1/actions", async route => {
+    if (route.request().method() === "POST") await route.fetch();
+    await route.continue();
+  });
+
+  const field = page.getByLabel("Any action");
+  for (const added of [1, 2]) {
+    await field.fill("agents add");
+    await field.press("Enter");
+    await sees(page, "#result", `agent S${before + added - 1} added`);
+    assert.equal((await mock.state()).agents.length, before + added);
+  }
+});
+
+test("a proxy's error page for an action is no refusal", async t => {
+  const mock = await startMock(t);
+  const page = await open(t, mock.url);
+  await page.route("**/v1/actions", route => route.request().method() === "POST"
+    ? route.fulfill({ status: 502, body: "<html>Bad Gateway" })
+    : route.continue());
+
+  const field = page.getByLabel("Any action");
+  await field.fill("agents add");
+  await field.press("Enter");
+
+  await sees(page, "#result", "HTTP 502. The action may or may not have run.");
+});
+
 test("a task on a killed agent is unconfirmed until the master notices", async t => {
   const mock = await startMock(t);
   await launch(mock, "shop", ["web-1"]);
