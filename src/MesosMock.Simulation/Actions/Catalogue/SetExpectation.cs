@@ -32,7 +32,7 @@ internal sealed class SetExpectation : ClusterAction
     public override ActionInfo Info { get; } = new(
         Name,
         "set expectation",
-        $"Changes {string.Join(", ", Keys)} at once, also for running tasks and the open story. "
+        $"Changes {string.Join(", ", Keys)} at once, also for running tasks and a pending story. "
         + $"For all but the first, {FrameworkDesign.Unstated} takes a statement back.")
     {
         Role = ActionRole.Expectation,
