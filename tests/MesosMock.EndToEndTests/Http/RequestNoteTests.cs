@@ -8,6 +8,7 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.EndToEndTests.Http;
 
 /// <summary>What the server tells the user about wrong requests, beside Mesos's answers.</summary>
+[Trait(Tier.Name, Tier.Races)]
 public sealed class RequestNoteTests : IAsyncLifetime, IDisposable
 {
     private const string Path = Subscriber.Path;
@@ -44,6 +45,7 @@ public sealed class RequestNoteTests : IAsyncLifetime, IDisposable
     public void Dispose() => _log.Dispose();
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData(415, """Content-Type has "; charset=utf-8"; send exactly""", Charset)]
     [InlineData(415, """Content-Type is "text/plain"; send""", "Content-Type: text/plain")]
     [InlineData(400, "it has no Content-Type", "Accept: */*")]
@@ -109,6 +111,7 @@ public sealed class RequestNoteTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData("POST", "/api/v1", """{"type":"SUBSCRIBE"}""", 200, Json)]
     [InlineData("POST", "/api/v1", """{"type":"SUBSCRIBE","subscribe":{}}""", 200, Json)]
     [InlineData("POST", "/api/v1", """{"type":"GET_HEALTH"}""", 415, Charset)]
@@ -215,6 +218,7 @@ public sealed class RequestNoteTests : IAsyncLifetime, IDisposable
     }
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData("""{"offerIds":[]}""", "ignored \"offerIds\"; did you mean \"offer_ids\"?")]
     [InlineData("""{"offer_ids":[{"value":"\u004f"}],"filters":{"refuseSeconds":"5"}}""", "_sec")]
     [InlineData("""{"offer_ids":[],"offerIds":[]}""", "\"decline\" has no such field")]

@@ -6,19 +6,19 @@ namespace MesosMock.Tests.Combinations;
 public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     [Fact]
-    public Task The_law_holds_for_a_few_combinations() => AssertLawAsync(first: 1, count: 60);
+    public Task The_law_holds_for_a_few_combinations() => AssertLawAsync(first: 1, count: 10);
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_law_holds_for_many_combinations()
     {
-        var seeds = Environment.GetEnvironmentVariable("MESOSMOCK_LAW_SEEDS") ?? "61 2000";
+        var seeds = Environment.GetEnvironmentVariable("MESOSMOCK_LAW_SEEDS") ?? "11 2050";
         var numbers = Array.ConvertAll(seeds.Split(' '), int.Parse);
         return AssertLawAsync(numbers[0], numbers[1]);
     }
 
     /// <summary>Each case has once broken the law. A refused export has no verdict.</summary>
-    [SampledTheory(6)]
+    [SampledTheory(3)]
     [Trait(Tier.Name, Tier.Fast)]
 
     // A harm after the first recovery, while the failure goes on.

@@ -6,6 +6,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>Keys send only the states that Mesos would send to a framework. A typed line sends what
 /// it says, and its story tells that Mesos would not.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class CapabilityKeyTests
 {
     private const string GetsLost = "flawed lacks PARTITION_AWARE, so it gets LOST, not DROPPED";
@@ -13,6 +14,7 @@ public sealed class CapabilityKeyTests
     private static readonly FrameworkTraits Unaware = new() { IsPartitionAware = false };
 
     [Theory]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData("DROPPED")]
     [InlineData("GONE")]
     [InlineData("GONE_BY_OPERATOR")]
@@ -60,6 +62,7 @@ public sealed class CapabilityKeyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_menu_the_answer_and_the_story_say_why_a_dropped_task_is_lost()
     {
         const string Lost = "TASK_LOST (flawed lacks PARTITION_AWARE)";

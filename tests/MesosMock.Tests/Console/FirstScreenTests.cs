@@ -3,9 +3,11 @@ using System.Drawing;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The board, Offers, Ratios and the stories on one screen.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class FirstScreenTests
 {
     [SampledTheory(2)]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData(120, 30, true)]
     [InlineData(119, 30, false)]
     [InlineData(120, 29, false)]

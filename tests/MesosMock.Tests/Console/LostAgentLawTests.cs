@@ -46,11 +46,11 @@ public sealed class LostAgentLawTests
             name => Assert.Contains(Ways, way => way.Contains($"{name} ")));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(AllWays))]
     public void Without_a_failover(string way) => Check(Start().Act(way));
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(AllWays))]
     public void Before_a_failover(string way)
     {
@@ -60,13 +60,13 @@ public sealed class LostAgentLawTests
         Check(Resubscribe(console.Wait(30)));
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [MemberData(nameof(AllWays))]
     public void After_a_failover(string way) =>
         Check(Resubscribe(Start().Act(Failover, 32)).Act(way));
 
     /// <summary>Most failures need a registered agent, and are refused or wait.</summary>
-    [Theory]
+    [SampledTheory(1)]
     [InlineData("agents kill agent(S1)", 2)]
     [InlineData("agents kill agent(S1)", 12)]
     [InlineData("agents new-id agent(S1) --down 65s", 12)]
@@ -106,7 +106,7 @@ public sealed class LostAgentLawTests
         Assert.DoesNotMatch($"unconfirmed|{Outlook}", screen);
     }
 
-    [Theory]
+    [SampledTheory(1)]
     [InlineData(24, @"S1 .*\? web-1\.0 +\? web-1\.1")]
     [InlineData(60, @"S1 +✖[^S]*\?\?")]
     [InlineData(240, "[▸ ]✖")]

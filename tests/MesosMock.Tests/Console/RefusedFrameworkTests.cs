@@ -9,6 +9,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The line and the panel for a framework whose calls or launches are refused, or that
 /// never calls.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class RefusedFrameworkTests : IDisposable
 {
     private const string Tick = "✓ hello";
@@ -32,7 +33,8 @@ public sealed class RefusedFrameworkTests : IDisposable
 
     public void Dispose() => _console.Dispose();
 
-    [Theory]
+    [SampledTheory(1)]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData("wrong stream", "wrong Mesos-Stream-Id", "Copy that header from the response")]
     [InlineData("no stream", "no Mesos-Stream-Id", "Copy that header from the response")]
     [InlineData("wrong id", "wrong framework_id", "Send the framework_id of the SUBSCRIBED")]
@@ -52,7 +54,8 @@ public sealed class RefusedFrameworkTests : IDisposable
         Assert.DoesNotMatch(Misleading, Describe());
     }
 
-    [Theory]
+    [SampledTheory(1)]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData("cpus:640;mem:64", "it needs 640 cpus, and the offer has", "Ask for no more than")]
     [InlineData("cpu:1;mem:64", "the agent has no resource 'cpu'", "Write \"cpus\"")]
     [InlineData("cpus:1;memory:64", "the agent has no resource 'memory'", "Write \"mem\"")]
@@ -95,6 +98,7 @@ public sealed class RefusedFrameworkTests : IDisposable
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_tick_returns_with_an_accepted_call()
     {
         Refuse("wrong stream");

@@ -2,6 +2,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>Where the panel shows the server's notes on wrong requests, in a small terminal. Each
 /// snapshot takes the way of a remote console's.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class RequestNoteScreenTests : IDisposable
 {
     private static readonly RequestNote Refusal = new(
@@ -25,6 +26,7 @@ public sealed class RequestNoteScreenTests : IDisposable
     public void Dispose() => _console.Dispose();
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_refusal_stands_above_the_advice_to_point_a_framework_at_the_mock()
     {
         Assert.DoesNotContain("refused", Show());

@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Console;
 [Trait(Tier.Name, Tier.Verdicts)]
 public sealed class ServiceRatioTests
 {
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("R 1 0 0 Enter")]
     [InlineData("6 Enter 1 0 0 Enter")]
     [InlineData("6 Shift-Right Shift-Right Shift-Right Right")]

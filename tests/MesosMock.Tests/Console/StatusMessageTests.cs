@@ -2,6 +2,7 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>The line above the key bar has one message at a time, and only while it is true.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class StatusMessageTests
 {
     private readonly PlayedConsole _console = new(120, 30);
@@ -18,6 +19,7 @@ public sealed class StatusMessageTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void A_success_outlasts_a_key_and_goes_after_some_seconds()
     {
         Assert.Contains("partitioned", LineAfter("c z z"));
@@ -63,7 +65,8 @@ public sealed class StatusMessageTests
         Assert.Contains("no task was running", LineAfter("f f"));
     }
 
-    [Theory]
+    [SampledTheory(1)]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData("3 K y K", "agent S0 is killed already; press F to end that")]
     [InlineData("4 x m Enter", "type a value for \"text\"")]
     [InlineData("6 x p s", "storm · 55% of tasks and 5% of launches are hit, every 10s (was 0%)")]

@@ -3,11 +3,13 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Tests.Console;
 
 /// <summary>The tasks of a lost agent until the master marks it unreachable.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class UnconfirmedTaskTests
 {
     private const string Kill = "agents kill agent(S1) --detect 43s";
 
-    [Theory]
+    [SampledTheory(1)]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData(6, @"\? web-1\.0 +unconfirmed")]
     [InlineData(24, @"S1 .*\? web-1\.0 +\? web-1\.1")]
     [InlineData(60, @"S1 +✖[^S]*\?\?")]
@@ -110,6 +112,7 @@ public sealed class UnconfirmedTaskTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_countdown_ends_when_the_master_notices()
     {
         var console = new BoardConsole(new(agents: 2)).Act(Kill).Wait(40);
@@ -129,6 +132,7 @@ public sealed class UnconfirmedTaskTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_line_for_scripts_keeps_its_released_words()
     {
         var view = new BoardConsole(new(agents: 2)).Act(Kill).Cluster.View;

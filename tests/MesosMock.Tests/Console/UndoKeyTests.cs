@@ -1,6 +1,7 @@
 namespace MesosMock.Tests.Console;
 
 /// <summary><c>u</c> takes back the newest action that still acts, and only that one.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class UndoKeyTests
 {
     private readonly PlayedConsole _console = new(140, 35);
@@ -13,6 +14,7 @@ public sealed class UndoKeyTests
     private string KeyBar => _console.Screen.TrimEnd().Split('\n')[^1];
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void It_skips_a_failover_that_is_over()
     {
         _console.Press("R 3 0 Enter m f").Wait(10);
@@ -70,6 +72,7 @@ public sealed class UndoKeyTests
         Assert.Contains("u undo the kill of S0", _console.Press("3 c K y").Screen);
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Two_quick_presses_take_back_two_actions()
     {
         _console.Press("3 c Down c");
@@ -92,6 +95,7 @@ public sealed class UndoKeyTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void It_says_why_nothing_is_undone_and_which_key_lists_the_rest()
     {
         _console.Run.Act("agents reconfigure agent(S2) --resources cpus:1", 6);

@@ -13,7 +13,7 @@ public sealed class CopiedWorkTests
     private const string Fails = "ctl tasks force task(db.1) FAILED; 5s pass";
     private const string Moves = "F on S1 reserve create:other launch:db.2:other";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("web-0 web-1", "launch web-2", "Pass")]
     [InlineData("web-0 web-1", "launch web-0@again", "Pass")]
     [InlineData("owl fox", "launch yak", Uncertain)]

@@ -8,7 +8,7 @@ public sealed class FewerTasksTests
     private const string Daemon = "launch log@a log@b log@c log@d; wait 20";
     private const string Lose = "agents kill task:a --detect 1s";
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("fail a; launch web@e; kill b", "Weak FewerAfterKills")]
     [InlineData("fail a; kill b", "Weak FewerAfterKills")]
     [InlineData("fail a", "Fail WorkMissing")]
@@ -27,7 +27,7 @@ public sealed class FewerTasksTests
         Assert.Equal(expected, run.Outcome);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(Lose, "Weak DaemonLostAgent")]
     [InlineData($"{Lose}; wait 10; launch log@e", "Pass")]
     [InlineData($"{Lose}; fail b", "Fail WorkMissing")]
@@ -82,7 +82,7 @@ public sealed class FewerTasksTests
         Assert.Equal("Weak UpgradeBegun", ScriptedRun.OutcomeOf(run.Hand.Stories[0]));
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData("launch web@g", "Weak AppGrown")]
     [InlineData("launch db@g", "Weak DaemonLostAgent")]
     [InlineData("kill f", "Weak FewerAfterKills")]

@@ -29,7 +29,7 @@ public sealed class HealthLawTests
         Assert.Contains(seen, one => one.HasOpenProblem);
     }
 
-    [SampledTheory(1)]
+    [SampledTheory(1, WithBug = nameof(Bug.IgnoresLost))]
     [MemberData(nameof(Bugs))]
     public void The_line_of_each_bug_agrees_with_its_judges(Bug bug)
     {

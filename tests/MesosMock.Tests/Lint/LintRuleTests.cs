@@ -43,7 +43,7 @@ public partial class LintRuleTests
         Assert.Contains(played, one => one.Text.StartsWith("# Spares: ", StringComparison.Ordinal));
     }
 
-    [Theory]
+    [SampledTheory(4)]
     [MemberData(nameof(Rules))]
     public void Without_time_limits_a_rule_fires_only_if_it_does_not_depend_on_time(string rule)
     {

@@ -7,10 +7,12 @@ public sealed class RoundTripTests
     private const int Seed = 1;
     private const int MessagesPerType = 40;
 
-    [Fact]
-    public void A_random_message_survives_a_round_trip_through_JSON_and_protobuf()
+    [SampledTheory(1)]
+    [InlineData(5)]
+    [InlineData(MessagesPerType)]
+    public void A_random_message_survives_a_round_trip_through_JSON_and_protobuf(int perType)
     {
-        ForEachRandomMessage(MessagesPerType, (type, message) =>
+        ForEachRandomMessage(perType, (type, message) =>
         {
             foreach (var format in Enum.GetValues<WireFormat>())
             {

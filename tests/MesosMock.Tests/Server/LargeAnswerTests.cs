@@ -19,7 +19,7 @@ public sealed class LargeAnswerTests
         from tasks in (int[])[0, 1, 300]
         select new object[] { asked, format, tasks };
 
-    [Theory]
+    [SampledTheory(5)]
     [MemberData(nameof(Answers))]
     public async Task A_response_written_item_by_item_equals_one_written_at_once(
         CallType asked, WireFormat format, int tasks)
@@ -29,7 +29,7 @@ public sealed class LargeAnswerTests
         await AssertSameAsync(asked, view, format);
     }
 
-    [Theory]
+    [SampledTheory(2)]
     [InlineData(WireFormat.Json, 0)]
     [InlineData(WireFormat.Json, 300)]
     [InlineData(WireFormat.Json, 8_000)]

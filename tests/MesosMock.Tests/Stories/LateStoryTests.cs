@@ -51,6 +51,7 @@ public sealed class LateStoryTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_late_story_under_a_ratio_shows_its_bug_without_the_failures_of_other_work()
     {
         var isBroken = false;

@@ -7,6 +7,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>A story is about the frameworks that its failure has hit. The tested framework,
 /// <c>shop</c>, has a task on S0 and on S1, and <c>blog</c> has one on S1 and on S2.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SeveralFrameworksTests
 {
     private const string FailShop = "tasks force task(web-0.1,framework=shop) FAILED";
@@ -32,7 +33,8 @@ public sealed class SeveralFrameworksTests
 
     private ActionStory Story => _cluster.Cluster.View.Stories[^1];
 
-    [Theory]
+    [SampledTheory(1)]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData(FailShop, "shop")]
     [InlineData(FailBlog, "blog")]
     [InlineData("agents gone agent:S0", "shop")]
@@ -51,7 +53,8 @@ public sealed class SeveralFrameworksTests
         Assert.Equal(Verdict.Pass, Story.Verdict);
     }
 
-    [Theory]
+    [SampledTheory(1)]
+    [Trait(Tier.Name, Tier.Fast)]
     [InlineData(FailBlog)]
     [InlineData("agents gone agent:S1")]
     [InlineData("agents kill agent:S2")]
@@ -139,6 +142,7 @@ public sealed class SeveralFrameworksTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void Stories_of_different_frameworks_do_not_share_their_verdict()
     {
         _blog.IsLazy = true;

@@ -5,6 +5,7 @@ namespace MesosMock.Tests.Stories;
 
 /// <summary>A replay or an export tests the framework of its story, or refuses and names it.
 /// </summary>
+[Trait(Tier.Name, Tier.Verdicts)]
 public sealed class TestedChoiceTests
 {
     private const string Copied = """
@@ -38,6 +39,7 @@ public sealed class TestedChoiceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public void The_console_offers_no_replay_of_a_second_framework()
     {
         var console = new PlayedConsole(traits: Pair(Bug.None, blog: Bug.GivesUpAtFailure));
@@ -50,6 +52,7 @@ public sealed class TestedChoiceTests
     }
 
     [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
     public async Task The_story_of_the_first_framework_is_played_only_against_that_one()
     {
         var run = new HandRun(Pair(Bug.GivesUpAtFailure, blog: Bug.None));
