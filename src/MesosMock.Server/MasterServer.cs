@@ -242,6 +242,7 @@ public sealed class MasterServer : IAsyncDisposable
             {
                 ClusterId = _services.NextClusterId,
                 HasReferred = _services.Urls.HasReferred,
+                Repeats = _services.Repeats,
                 Sockets = _keptSockets,
                 JournalFile = journalFile,
             },
@@ -476,6 +477,7 @@ public sealed class MasterServer : IAsyncDisposable
             Options = options,
             ClusterId = options.Predecessor?.ClusterId ?? Guid.NewGuid().ToString("N"),
             Urls = new(options),
+            Repeats = options.Predecessor?.Repeats ?? new(),
             Logger = logger,
         };
         return (services, log);

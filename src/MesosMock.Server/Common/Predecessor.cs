@@ -10,6 +10,9 @@ internal sealed record Predecessor(ClusterOrigin Origin)
     /// <inheritdoc cref="Endpoints.ListenerUrls.HasReferred"/>
     public bool HasReferred { get; init; }
 
+    /// <summary>The actions that must not run again if their requests are repeated.</summary>
+    public RepeatedRequests? Repeats { get; init; }
+
     /// <summary>The ports that have stayed open; null for none.</summary>
     public KeptSockets? Sockets { get; init; }
 

@@ -7,8 +7,6 @@ namespace MesosMock.Server.Control;
 /// actions.</summary>
 internal sealed class ActionHandlers(EndpointServices services)
 {
-    private readonly RepeatedRequests _repeats = new();
-
     public static Task<ControlAnswer?> ListAsync(HttpContext context) =>
         Task.FromResult<ControlAnswer?>(ControlAnswer.Create(WriteCatalogue));
 
@@ -19,7 +17,8 @@ internal sealed class ActionHandlers(EndpointServices services)
             return ControlAnswer.BadRequest(problem);
         }
 
-        return await _repeats.RunOnceAsync(context, line, () => RunLineAsync(context, line));
+        return await services.Repeats.RunOnceAsync(
+            context, (line, IsTyped(context)), () => RunLineAsync(context, line));
     }
 
     /// <summary>Runs an action line that is not forbidden.</summary>

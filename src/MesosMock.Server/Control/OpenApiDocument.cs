@@ -8,7 +8,6 @@ namespace MesosMock.Server.Control;
 internal static class OpenApiDocument
 {
     private const string ResourceName = "MesosMock.Server.Control.openapi.json";
-    private const string PrefixHeader = "X-Forwarded-Prefix";
     private const string UrlStart = "\"servers\": [{ \"url\": \"";
 
     private static readonly string[] Halves = Read().Split(UrlStart, count: 2);
@@ -20,19 +19,13 @@ internal static class OpenApiDocument
     public static async Task<ControlAnswer?> SendAsync(HttpContext context)
     {
         var host = context.Request.Host;
-        var url = host.HasValue ? $"{context.Request.Scheme}://{host}" : "";
-        var origin = JsonEncodedText.Encode(url + PrefixOf(context), JournalJson.Options.Encoder);
+        var scheme = ForwardedHeaders.SchemeOf(context, context.Request.IsHttps);
+        var url = (host.HasValue ? $"{scheme}://{host}" : "") + ForwardedHeaders.PrefixOf(context);
+        var origin = JsonEncodedText.Encode(url, JournalJson.Options.Encoder);
         var body = Encoding.UTF8.GetBytes($"{BeforeOrigin}{origin}{AfterOrigin}");
         await PlainResponse.SendAsync(context, StatusCodes.Status200OK, MediaType.Json, body);
         return null;
     }
-
-    /// <summary>The path that a proxy has removed from the request; empty if it names none.
-    /// </summary>
-    private static string PrefixOf(HttpContext context) =>
-        context.Request.Headers[PrefixHeader] is [['/', ..] prefix]
-            ? new PathString(prefix.TrimEnd('/')).ToUriComponent()
-            : "";
 
     private static string Read()
     {

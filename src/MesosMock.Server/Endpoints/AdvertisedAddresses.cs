@@ -27,7 +27,7 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
 
         var peer = context.Connection.RemoteIpAddress;
         var isOutside = peer is null || !IPAddress.IsLoopback(peer);
-        var port = ChoosePort(hostHeader, isOutside);
+        var port = ChoosePort(context, isOutside);
         var host = hostHeader.Host.Trim('[', ']');
 
         // Like a master, the mock advertises a configured host name. A client that came through a
@@ -57,21 +57,23 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
         return view.With(masterInfo);
     }
 
-    private int ChoosePort(HostString hostHeader, bool isOutside)
+    private int ChoosePort(HttpContext context, bool isOutside)
     {
+        var hostHeader = context.Request.Host;
         if (hostHeader.Port is > 0 and <= ushort.MaxValue)
         {
             return hostHeader.Port.Value;
         }
 
-        // A local client that sends no port has set the Host header itself. For other clients, no
-        // port means the scheme's default.
-        if (!isOutside)
+        // A local client that sends no port has set the Host header itself, unless it is a proxy
+        // with another scheme. For other clients, no port means the default of their scheme.
+        var usesTls = ForwardedHeaders.SchemeOf(context, options.HasTls) == Uri.UriSchemeHttps;
+        if (!isOutside && usesTls == options.HasTls)
         {
             return options.Port;
         }
 
-        return options.HasTls ? HttpsPort : HttpPort;
+        return usesTls ? HttpsPort : HttpPort;
     }
 
     private static IPAddress? ChooseIp(string host, IPAddress? local)

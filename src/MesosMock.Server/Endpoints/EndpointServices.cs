@@ -58,6 +58,8 @@ internal sealed record EndpointServices
 
     public required ListenerUrls Urls { get; init; }
 
+    public RepeatedRequests Repeats { get; init; } = new();
+
     /// <summary>False at a listener for the control API alone.</summary>
     public bool IsAtMaster { get; private init; } = true;
 

@@ -14,9 +14,13 @@ internal sealed class ListenerUrls(MasterServerOptions options)
     /// then needs the master's port too.</summary>
     public bool HasReferred { get; set; } = options.Predecessor is { HasReferred: true };
 
-    /// <summary>The client's Host header gives the correct address even behind a port mapping.
-    /// </summary>
-    public string OfRequest(HttpContext context) => UrlOf(HostOf(context));
+    /// <summary>The origin that the client has used, also behind a port mapping or a proxy. The web
+    /// page adds a proxy's prefix by itself.</summary>
+    public string OfRequest(HttpContext context)
+    {
+        var scheme = ForwardedHeaders.SchemeOf(context, options.Tls.IsEnabled);
+        return $"{scheme}://{HostOf(context).Value}";
+    }
 
     public string OfMaster(HttpContext context) =>
         OfOther(context, options.Address, options.Cluster.Port);
@@ -30,13 +34,13 @@ internal sealed class ListenerUrls(MasterServerOptions options)
         ? context.Request.Host
         : new HostString($"{context.Connection.LocalIpAddress}", context.Connection.LocalPort);
 
-    private string UrlOf(HostString host) => $"{options.Tls.Scheme}://{host.Value}";
-
+    /// <summary>The URL names the mock's own port, so it has the mock's own scheme, too.</summary>
     private string OfOther(HttpContext context, IPAddress address, int port)
     {
         var own = HostOf(context).Host;
         var sharesAddress = options.Address.Equals(options.ControlAddress ?? options.Address);
         var hasSameName = UrlHost.IsWildcard(address) || sharesAddress;
-        return UrlOf(new HostString(hasSameName && own.Length > 0 ? own : $"{address}", port));
+        var host = new HostString(hasSameName && own.Length > 0 ? own : $"{address}", port);
+        return $"{options.Tls.Scheme}://{host.Value}";
     }
 }

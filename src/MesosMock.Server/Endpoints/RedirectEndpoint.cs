@@ -61,7 +61,8 @@ internal sealed class RedirectEndpoint(EndpointServices services)
         }
 
         var leader = AddressOf(masters[number - 1], context);
-        context.Response.Headers.Location = LocationOf(leader, rest, fault?.Location);
+        var scheme = ForwardedHeaders.SchemeOf(context, services.Options.Tls.IsEnabled);
+        context.Response.Headers.Location = LocationOf(scheme, leader, rest, fault?.Location);
         var status = fault?.Status ?? StatusCodes.Status307TemporaryRedirect;
         return new CallReply(status, "");
     }
@@ -93,14 +94,15 @@ internal sealed class RedirectEndpoint(EndpointServices services)
         return new HostString(own.Host, port);
     }
 
-    private string LocationOf(HostString leader, string rest, BadLocation? flaw) => flaw switch
-    {
-        BadLocation.NoScheme => leader.ToUriComponent(),
-        BadLocation.WrongScheme when services.Options.Tls.IsEnabled => $"http://{leader}{rest}",
-        BadLocation.WrongScheme => $"https://{leader}{rest}",
-        BadLocation.WrongPort => $"//{new HostString(leader.Host)}:0{rest}",
-        BadLocation.UnknownHost => $"//{UnknownHost}:{leader.Port}{rest}",
-        BadLocation.Empty => "",
-        _ => $"//{leader}{rest}",
-    };
+    private static string LocationOf(
+        string scheme, HostString leader, string rest, BadLocation? flaw) => flaw switch
+        {
+            BadLocation.NoScheme => leader.ToUriComponent(),
+            BadLocation.WrongScheme when scheme == Uri.UriSchemeHttps => $"http://{leader}{rest}",
+            BadLocation.WrongScheme => $"https://{leader}{rest}",
+            BadLocation.WrongPort => $"//{new HostString(leader.Host)}:0{rest}",
+            BadLocation.UnknownHost => $"//{UnknownHost}:{leader.Port}{rest}",
+            BadLocation.Empty => "",
+            _ => $"//{leader}{rest}",
+        };
 }
