@@ -44,6 +44,7 @@ public sealed class MasterServer : IAsyncDisposable
         if (services.Options.ZooKeeper is not null)
         {
             _zooKeeper = new(services.Options, services.Streams.Time, services.Logger);
+            services.Notes.FindWithdrawal = () => _zooKeeper.Withdrawal;
         }
 
         services.Loop.Masters.Subscribe(OnMastersChanged);

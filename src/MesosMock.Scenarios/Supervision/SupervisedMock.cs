@@ -24,7 +24,7 @@ internal sealed class SupervisedMock : IAsyncDisposable
 
     /// <summary>Starts a mock that is ready for its framework.</summary>
     /// <exception cref="IOException">The command of <c>--reset</c> has failed, or ZooKeeper
-    /// does not name the leader.</exception>
+    /// has a real cluster or does not name the leader.</exception>
     public static async Task<SupervisedMock> StartAsync(
         MasterServerOptions options,
         FrameworkPlan plan,
@@ -43,8 +43,11 @@ internal sealed class SupervisedMock : IAsyncDisposable
             await supervisor.BeginAsync(cancellationToken).ConfigureAwait(false);
 
             // Without the placeholder, a framework may know ZooKeeper from a variable or a file.
-            // The wait follows --reset, which may start ZooKeeper or clear it.
-            if (plan.MentionsZooKeeper || plan.Command is not null || options.IsDrivenByTest)
+            // The wait follows --reset, which may start ZooKeeper or clear it. A real cluster there
+            // refuses the start, but ends no reset that starts no framework.
+            var hasFramework =
+                plan.MentionsZooKeeper || plan.Command is not null || options.IsDrivenByTest;
+            if (hasFramework || options.Predecessor is null)
             {
                 await server.AwaitZooKeeperAsync(plan.MentionsZooKeeper, cancellationToken)
                     .ConfigureAwait(false);

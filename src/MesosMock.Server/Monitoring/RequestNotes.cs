@@ -55,6 +55,10 @@ internal sealed class RequestNotes(StreamHub hub, ILogger logger, TimeProvider t
     /// is the first text of its kind, so it has as few values as the log has lines.</summary>
     public string? LikelyCause => _hasSubscriber ? null : _likelyCause;
 
+    /// <summary>Tells why no client of ZooKeeper can find the mock; null without ZooKeeper.
+    /// </summary>
+    public Func<RequestNote?>? FindWithdrawal { get; set; }
+
     /// <summary>While a fault spoils redirects, certificates or credentials, a refusal is not the
     /// client's mistake.</summary>
     public void OnFaultsChanged(HttpFaults faults) => _misleadsClients =
@@ -119,8 +123,8 @@ internal sealed class RequestNotes(StreamHub hub, ILogger logger, TimeProvider t
         }
     }
 
-    /// <summary>The notes to show: the refusals, newest first, and then the ignored names.
-    /// </summary>
+    /// <summary>The notes to show: a withdrawal from ZooKeeper, the refusals, newest first, and
+    /// then the ignored names.</summary>
     /// <param name="hasFramework">Whether the master knows a framework.</param>
     public IReadOnlyList<RequestNote> Read(bool hasFramework)
     {
@@ -131,7 +135,8 @@ internal sealed class RequestNotes(StreamHub hub, ILogger logger, TimeProvider t
                 _refusals.RemoveAll(entry => time.GetElapsedTime(entry.At) >= RefusalLifetime);
             }
 
-            return [.. Enumerable.Reverse(_refusals).Concat(_ignored).Select(entry => entry.Note)];
+            var notes = Enumerable.Reverse(_refusals).Concat(_ignored).Select(entry => entry.Note);
+            return FindWithdrawal?.Invoke() is { } first ? [first, .. notes] : [.. notes];
         }
     }
 

@@ -209,7 +209,8 @@ public sealed record MasterServerOptions
     public ClusterOptions Cluster { get; init; } = new();
 
     /// <summary>Gives the mock its own node below the path of <see cref="ZooKeeper"/>, so that
-    /// parallel mocks do not join one election.</summary>
+    /// parallel mocks do not join one election. Masters and clients would take a node whose name is
+    /// a number for a member of the election above.</summary>
     internal MasterServerOptions WithZooKeeperNode(int number) =>
-        ZooKeeper is { } url ? this with { ZooKeeper = $"{url.TrimEnd('/')}/{number}" } : this;
+        this with { ZooKeeper = ZooKeeper is { } url ? $"{url.TrimEnd('/')}/mock{number}" : null };
 }

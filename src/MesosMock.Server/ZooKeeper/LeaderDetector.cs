@@ -41,8 +41,8 @@ internal static class LeaderDetector
         using var connection = new ZooKeeperConnection(TimeProvider.System, Timeout);
         await connection.OpenAsync(server, ZooKeeperSession.New(Timeout), cancellation)
             .ConfigureAwait(false);
-        var names = await connection.ListAsync(path, cancellation).ConfigureAwait(false) ?? [];
-        var oldest = MasterNodes.MembersOf(names).FirstOrDefault();
+        var children = await connection.ListAsync(path, cancellation).ConfigureAwait(false);
+        var oldest = MasterNodes.MembersOf(children?.Names ?? []).FirstOrDefault();
         var node = oldest is null
             ? null
             : await connection.ReadAsync($"{path}/{oldest}", cancellation).ConfigureAwait(false);

@@ -13,6 +13,8 @@ internal sealed class LeaderWait(bool isRequired)
 
     public Task Ended => _ended.Task;
 
+    public bool HasEnded => Ended.IsCompleted;
+
     /// <summary>The newest obstacle and its remedy, as the end of a sentence about ZooKeeper.
     /// </summary>
     public string Obstacle => _obstacle;
@@ -28,6 +30,8 @@ internal sealed class LeaderWait(bool isRequired)
             _ended.TrySetResult();
         }
     }
+
+    public void End() => _ended.TrySetResult();
 
     public void OnFailure(Exception error) => Note(error is ZooKeeperRefusalException
         ? $"refuses the master ({error.Message}); correct the path or the password of --zk"

@@ -24,14 +24,14 @@ internal sealed class MasterNodes(ZooKeeperConnection connection, string path, l
 
     private static readonly Comparer<string> ByNumber = Comparer<string>.Create(Compare);
 
-    // Each node's data, which is null for foreign nodes.
+    // Each node's data, which is null for the nodes of other mocks.
     private readonly SortedDictionary<string, string?> _nodes = new(ByNumber);
 
-    /// <summary>The names of the nodes that other ZooKeeper sessions own.</summary>
+    /// <summary>The names of the nodes of other mocks, which may have been killed.</summary>
     public IEnumerable<string> Foreign =>
         _nodes.Where(node => node.Value is null).Select(node => node.Key);
 
-    /// <summary>The node that clients follow, if another session owns it; else null.</summary>
+    /// <summary>The node that clients follow, if it is of another mock; else null.</summary>
     public string? ForeignLeader => _nodes.Keys.Take(1).Intersect(Foreign).FirstOrDefault();
 
     /// <summary>The nodes that take part in the election, the leader first: the lowest number
@@ -56,39 +56,102 @@ internal sealed class MasterNodes(ZooKeeperConnection connection, string path, l
         return Encoding.UTF8.GetString(sorted.WrittenSpan);
     }
 
-    /// <summary>Reads the masters' ZooKeeper nodes, and creates their parent node if it is
-    /// missing.</summary>
-    public async Task ReadAsync(CancellationToken cancellation)
+    /// <summary>Reads the nodes, and changes them unless a real cluster uses the path.</summary>
+    /// <param name="masters">The data of the nodes, the leader's first.</param>
+    /// <param name="cancellation">Cancels the calls.</param>
+    /// <returns>See <see cref="ReadAsync"/>.</returns>
+    public async Task<string?> RegisterAsync(
+        IReadOnlyList<string> masters, CancellationToken cancellation)
     {
-        var names = await connection.ListAsync(path, cancellation).ConfigureAwait(false) ?? [];
-        if (!names.Contains(Replicas))
+        if (await ReadAsync(cancellation).ConfigureAwait(false) is { } realNode)
         {
-            await connection.CreatePathAsync($"{path}/{Replicas}", cancellation)
-                .ConfigureAwait(false);
+            return realNode;
         }
 
+        await WriteAsync(masters, cancellation).ConfigureAwait(false);
+
+        // ZooKeeper cannot make a write depend on a list of children. A real master that has come
+        // before the write has a lower number, and so leads until this read finds it. The watches
+        // of this read report a later one.
+        connection.HasNotification = false;
+        return await ReadAsync(cancellation).ConfigureAwait(false);
+    }
+
+    /// <summary>Reads the masters' nodes and watches them. Creates their parent if it is missing.
+    /// </summary>
+    /// <returns>The path of a node that shows a real cluster, beside which nothing may be written;
+    /// null for none.</returns>
+    private async Task<string?> ReadAsync(CancellationToken cancellation)
+    {
+        var children = await connection.ListAsync(path, cancellation).ConfigureAwait(false);
+        if (children is null
+            && await FindRealNodeAboveAsync(cancellation).ConfigureAwait(false) is { } above)
+        {
+            return above;
+        }
+
+        var names = children?.Names ?? [];
         foreach (var gone in _nodes.Keys.Except(names).ToArray())
         {
             _nodes.Remove(gone);
         }
 
-        foreach (var name in MembersOf(names))
+        foreach (var name in MembersOf(names).Where(name => !_nodes.ContainsKey(name)))
         {
-            if (!_nodes.ContainsKey(name))
+            var node = $"{path}/{name}";
+            var isOfMock = await connection.IsOfMockAsync(node, cancellation).ConfigureAwait(false);
+            if (isOfMock == false)
             {
-                _nodes[name] = await connection
-                    .ReadOwnAsync($"{path}/{name}", sessionId, cancellation).ConfigureAwait(false);
+                return node;
+            }
+
+            _nodes[name] =
+                await connection.ReadOwnAsync(node, sessionId, cancellation).ConfigureAwait(false);
+        }
+
+        // Only real masters register below this node, and ZooKeeper remembers that when all of them
+        // are down.
+        var replicasPath = $"{path}/{Replicas}";
+        var replicas = await connection.ListAsync(replicasPath, cancellation).ConfigureAwait(false);
+        if (replicas is null)
+        {
+            await connection.CreatePathAsync(replicasPath, cancellation).ConfigureAwait(false);
+        }
+
+        return replicas is { HaveEverChanged: true } ? replicasPath : null;
+    }
+
+    /// <summary>Checks the path above, since <c>grade</c> gives each mock a node below the user's
+    /// path. Any program may have numbered nodes there, so only the names of Mesos count.</summary>
+    private async Task<string?> FindRealNodeAboveAsync(CancellationToken cancellation)
+    {
+        var parent = path[..path.LastIndexOf('/')];
+        var children = parent is ""
+            ? null
+            : await connection.ListAsync(parent, cancellation).ConfigureAwait(false);
+        foreach (var name in children?.Names ?? [])
+        {
+            var node = $"{parent}/{name}";
+            var isMaster = name.StartsWith(Prefix, StringComparison.Ordinal)
+                && await connection.IsOfMockAsync(node, cancellation).ConfigureAwait(false)
+                    is false;
+            var hadReplicas = name == Replicas
+                && await connection.ListAsync(node, cancellation).ConfigureAwait(false)
+                    is { HaveEverChanged: true };
+            if (isMaster || hadReplicas)
+            {
+                return node;
             }
         }
+
+        return null;
     }
 
     /// <summary>
     /// Gives each master one node, and the first master the lowest number. Until the last step of
     /// the change the former leader's node is the lowest, so no other master ever seems to lead.
     /// </summary>
-    /// <param name="masters">The data of the nodes, the leader's first.</param>
-    /// <param name="cancellation">Cancels the write.</param>
-    public async Task WriteAsync(IReadOnlyList<string> masters, CancellationToken cancellation)
+    private async Task WriteAsync(IReadOnlyList<string> masters, CancellationToken cancellation)
     {
         var leaderOnly = masters.Take(1);
         await AddMissingAsync(leaderOnly, cancellation).ConfigureAwait(false);

@@ -16,6 +16,7 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     /// same limit.</summary>
     public const int PacketBytesMax = 1 << 20;
 
+    private const int NotificationXid = -1;
     private const int AuthenticationXid = -4;
     private const int ReadPermission = 1;
     private const int AllPermissions = 31;
@@ -23,8 +24,16 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
     private const int EphemeralAndSequential = 3;
     private const int AnyVersion = -1;
     private const bool NoWatch = false;
+    private const bool Watch = true;
 
-    // Four longs and three ints precede the ephemeral owner in a ZooKeeper node's Stat.
+    // An ACL entry for this user marks the nodes of mocks. Clients never look at it, whereas they
+    // may refuse an unknown field in the data. No password has this digest.
+    private const string MarkUser = "mesosmock:";
+    private const string Mark = MarkUser + "x";
+
+    // In a node's Stat, four longs and an int precede the version of the children. That version and
+    // another int precede the ephemeral owner.
+    private const int BytesBeforeChildVersion = 36;
     private const int BytesBeforeOwner = 44;
 
     private readonly Socket _socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
@@ -38,8 +47,9 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         Create = 1,
         Delete = 2,
         GetData = 4,
-        GetChildren = 8,
+        GetAcl = 6,
         Sync = 9,
+        GetChildrenAndStat = 12,
         Authenticate = 100,
     }
 
@@ -54,6 +64,9 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         BadArguments = -8,
         Ok = 0,
     }
+
+    /// <summary>Whether a watch has fired during a call. The caller resets it.</summary>
+    public bool HasNotification { get; set; }
 
     /// <summary>Connects to a ZooKeeper server, and begins or resumes a session.</summary>
     /// <returns>The session as the server grants it; null if it has expired.</returns>
@@ -116,10 +129,11 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         ThrowIfFailed(outcome, $"read {path}");
     }
 
-    /// <returns>The names of the children; null if there is no such node.</returns>
-    public async Task<List<string>?> ListAsync(string path, CancellationToken cancellation)
+    /// <summary>Reads a node's children, and watches them for the next change.</summary>
+    /// <returns>Null if there is no such node.</returns>
+    public async Task<Children?> ListAsync(string path, CancellationToken cancellation)
     {
-        var request = Begin(Request.GetChildren).Text(path).Flag(NoWatch);
+        var request = Begin(Request.GetChildrenAndStat).Text(path).Flag(Watch);
         var (outcome, answer) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
         if (outcome == Outcome.NoNode)
         {
@@ -133,7 +147,44 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
             names.Add(answer.Text());
         }
 
-        return names;
+        answer.Skip(BytesBeforeChildVersion);
+        return new(names, HaveEverChanged: answer.Int() != 0);
+    }
+
+    /// <summary>Completes when a watch fires or the server closes the connection. No call may be in
+    /// progress.</summary>
+    public async Task AwaitNotificationAsync(CancellationToken cancellation) =>
+        await _socket.ReceiveAsync(new byte[1], SocketFlags.Peek, cancellation)
+            .ConfigureAwait(false);
+
+    /// <returns>Whether a mock has created the node; null if there is no such node.</returns>
+    public async Task<bool?> IsOfMockAsync(string path, CancellationToken cancellation)
+    {
+        var request = Begin(Request.GetAcl).Text(path);
+        var (outcome, answer) = await CallAsync(_xid, request, cancellation).ConfigureAwait(false);
+        if (outcome == Outcome.NoNode)
+        {
+            return null;
+        }
+
+        // Everybody may read the nodes of a mock.
+        if (outcome == Outcome.NotAuthorized)
+        {
+            return false;
+        }
+
+        ThrowIfFailed(outcome, $"read {path}");
+        for (var left = answer.Int(); left > 0; left--)
+        {
+            answer.Skip(sizeof(int)); // The permissions.
+            answer.Text(); // The scheme.
+            if (answer.Text().StartsWith(MarkUser, StringComparison.Ordinal))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     /// <returns>The data of an ephemeral node of this session; null for any other.</returns>
@@ -237,34 +288,42 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         return new PacketWriter().Int(_xid).Int((int)type);
     }
 
-    // The ACLs are those of src/zookeeper/group.cpp, GroupProcess.
+    // The ACLs are those of src/zookeeper/group.cpp, GroupProcess, and the mark.
     private Task<(Outcome, PacketReader)> CreateAsync(
         string path, string data, int mode, CancellationToken cancellation)
     {
         var request = Begin(Request.Create).Text(path).Text(data);
         if (_isAuthenticated)
         {
-            request.Int(2); // The number of ACLs.
+            request.Int(3); // The number of ACLs.
             request.Int(ReadPermission).Text("world").Text("anyone");
             request.Int(AllPermissions).Text("auth").Text("");
         }
         else
         {
-            request.Int(1); // The number of ACLs.
+            request.Int(2); // The number of ACLs.
             request.Int(AllPermissions).Text("world").Text("anyone");
         }
 
+        request.Int(ReadPermission).Text("digest").Text(Mark);
         request.Int(mode);
         return CallAsync(_xid, request, cancellation);
     }
 
-    // No watch is ever set, so the next packet is the answer.
     private async Task<(Outcome, PacketReader)> CallAsync(
         int xid, PacketWriter request, CancellationToken cancellation)
     {
         var answer =
             await ExchangeAsync(connectTo: null, request, cancellation).ConfigureAwait(false);
         var answeredXid = answer.Int();
+        while (answeredXid == NotificationXid)
+        {
+            HasNotification = true;
+            answer = await ExchangeAsync(connectTo: null, request: null, cancellation)
+                .ConfigureAwait(false);
+            answeredXid = answer.Int();
+        }
+
         if (answeredXid != xid)
         {
             throw PacketReader.Malformed();
@@ -274,9 +333,10 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         return ((Outcome)answer.Int(), answer);
     }
 
-    /// <summary>Sends a packet and receives one; connects first if a host is given.</summary>
+    /// <summary>Receives a packet. Before that it connects and sends, if a host and a request are
+    /// given.</summary>
     private async Task<PacketReader> ExchangeAsync(
-        IPEndPoint? connectTo, PacketWriter request, CancellationToken cancellation)
+        IPEndPoint? connectTo, PacketWriter? request, CancellationToken cancellation)
     {
         using var deadline = new CancellationTokenSource(_timeout, time);
         using var either =
@@ -288,7 +348,11 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
                 await _socket.ConnectAsync(connectTo, either.Token).ConfigureAwait(false);
             }
 
-            await _socket.SendAsync(request.Finish(), either.Token).ConfigureAwait(false);
+            if (request is not null)
+            {
+                await _socket.SendAsync(request.Finish(), either.Token).ConfigureAwait(false);
+            }
+
             var header = await ReceiveAsync(sizeof(int), either.Token).ConfigureAwait(false);
             var length = header.Int();
             if (length is < 0 or > PacketBytesMax)
@@ -323,6 +387,11 @@ internal sealed class ZooKeeperConnection(TimeProvider time, TimeSpan connectTim
         return new(bytes);
     }
 }
+
+/// <summary>The children of a node.</summary>
+/// <param name="Names">Their names.</param>
+/// <param name="HaveEverChanged">Whether the node has had a child at any time.</param>
+internal sealed record Children(IReadOnlyList<string> Names, bool HaveEverChanged);
 
 /// <summary>A session of ZooKeeper, which outlives connections.</summary>
 /// <param name="Id">The session id; 0 asks for a new session.</param>

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
@@ -10,7 +11,7 @@ namespace MesosMock.Server.ZooKeeper;
 /// <summary>
 /// Keeps the masters registered in ZooKeeper, whatever happens to it (src/zookeeper/group.cpp).
 /// Differs from Mesos: all masters share one session, and ZooKeeper follows the election instead of
-/// deciding it.
+/// deciding it. The group leaves a path for good once it finds a real cluster there.
 /// </summary>
 internal sealed class ZooKeeperGroup : IAsyncDisposable
 {
@@ -21,6 +22,10 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan ConnectTimeMax = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan CloseTimeMax = TimeSpan.FromSeconds(1);
+
+    // The first node of a real cluster that this process has seen, by URL. It outlives the node and
+    // the group: a restarting master has no node, and each reset or scenario has a new group.
+    private static readonly ConcurrentDictionary<string, string> RealNodes = [];
 
     private readonly ZooKeeperUrl _url;
     private readonly TimeSpan _sessionTimeout;
@@ -84,6 +89,14 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         Refused,
     }
 
+    /// <summary>Says why the masters have left ZooKeeper; null while they have not.</summary>
+    public RequestNote? Withdrawal => RealNodes.TryGetValue($"{_url}", out var node)
+        ? new(
+            RequestNoteKind.Refused,
+            SafeText.Of($"the mock stays out of {_url}: {node} shows that real masters use it"),
+            "give --zk another path, or delete this one if its cluster is gone for good")
+        : null;
+
     /// <summary>Sets the running masters to register in ZooKeeper. Never blocks; the latest list
     /// wins.</summary>
     /// <param name="masters">The leader, then the others; the list must not change later.</param>
@@ -98,12 +111,45 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     /// <param name="isRequired">False ends the wait at the first obstacle, without an error.
     /// </param>
     /// <param name="cancellationToken">Ends the wait.</param>
-    /// <exception cref="IOException">The leader is required, and was not there in time.</exception>
+    /// <exception cref="IOException">A real cluster uses the path. Or the leader is required, and
+    /// was not there in time.</exception>
     public async Task AwaitLeaderAsync(bool isRequired, CancellationToken cancellationToken)
     {
         var wait = new LeaderWait(isRequired);
         _leaderWait = wait;
         _wakeUps.Writer.TryWrite(true);
+        if (Withdrawal is null)
+        {
+            await AwaitEndAsync(wait, isRequired, cancellationToken).ConfigureAwait(false);
+            wait.End();
+        }
+
+        if (Withdrawal is { } withdrawal)
+        {
+            throw new IOException(withdrawal.FullText);
+        }
+    }
+
+    /// <summary>Closes the ZooKeeper session, so that the masters' nodes vanish at once. Takes a
+    /// second at most.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_stopping.IsCancellationRequested)
+        {
+            return;
+        }
+
+        _givingUp.CancelAfter(CloseTimeMax);
+        await _stopping.CancelAsync().ConfigureAwait(false);
+        _wakeUps.Writer.TryComplete();
+        await _running.ConfigureAwait(false);
+        _stopping.Dispose();
+        _givingUp.Dispose();
+    }
+
+    private async Task AwaitEndAsync(
+        LeaderWait wait, bool isRequired, CancellationToken cancellationToken)
+    {
         if (await EndsWithinAsync(LeaderWaitMin).ConfigureAwait(false) || !isRequired)
         {
             return;
@@ -129,23 +175,6 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         }
     }
 
-    /// <summary>Closes the ZooKeeper session, so that the masters' nodes vanish at once. Takes a
-    /// second at most.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        if (_stopping.IsCancellationRequested)
-        {
-            return;
-        }
-
-        _givingUp.CancelAfter(CloseTimeMax);
-        await _stopping.CancelAsync().ConfigureAwait(false);
-        _wakeUps.Writer.TryComplete();
-        await _running.ConfigureAwait(false);
-        _stopping.Dispose();
-        _givingUp.Dispose();
-    }
-
     /// <summary>Sets the numeric address as a master does; some clients read only that.</summary>
     private MasterInfo WithAddress(MasterInfo master) =>
         MasterInfos.At(master, master.Hostname ?? "", $"{_ip}", (int)master.Port) with
@@ -157,7 +186,9 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
     {
         var hosts = _url.Hosts;
         var nextHostIndex = 0;
-        while (!_stopping.IsCancellationRequested)
+
+        // A session that may still have nodes must be closed, or must expire.
+        while (!_stopping.IsCancellationRequested && (Withdrawal is null || _session.Id != 0))
         {
             var host = hosts[nextHostIndex];
             nextHostIndex = (nextHostIndex + 1) % hosts.Count;
@@ -185,6 +216,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
                 }
             }
         }
+
+        _leaderWait?.End();
     }
 
     /// <summary>Tries each address of a name, since a server without a quorum accepts a connection
@@ -218,8 +251,8 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _ => false,
     };
 
-    /// <summary>Keeps the masters registered through one ZooKeeper server until the mock stops or
-    /// the session expires.</summary>
+    /// <summary>Keeps the masters registered through one ZooKeeper server until the mock stops,
+    /// the session expires or a real cluster shows.</summary>
     private async Task ServeAddressAsync(IPEndPoint host)
     {
         // Each server gets a share of the session timeout, so that all can be tried within it.
@@ -231,7 +264,11 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         if (granted is null)
         {
             _session = ZooKeeperSession.New(_sessionTimeout);
-            _logger.ZooKeeperExpired(_url);
+            if (Withdrawal is null)
+            {
+                _logger.ZooKeeperExpired(_url);
+            }
+
             return;
         }
 
@@ -245,22 +282,59 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
 
         await connection.SyncAsync(_url.Path, cancellation).ConfigureAwait(false);
         var nodes = new MasterNodes(connection, _url.Path, _session.Id);
-        while (!_stopping.IsCancellationRequested)
+        while (!_stopping.IsCancellationRequested && Withdrawal is null)
         {
             // A wait that begins during this round needs the next one.
             var wait = _leaderWait;
 
-            // Reading the nodes keeps the ZooKeeper session alive as a ping would, and reveals
-            // other clients' changes.
-            await nodes.ReadAsync(cancellation).ConfigureAwait(false);
+            // Reading the nodes also keeps the ZooKeeper session alive, as a ping would.
             string[] masters = [.. _masters.Select(MasterNodes.DataOf)];
-            await nodes.WriteAsync(masters, cancellation).ConfigureAwait(false);
-            OnRegistered(nodes);
-            wait?.OnRegistered(nodes);
-            await WaitAsync(_session.Timeout / 3).ConfigureAwait(false);
+            if (await nodes.RegisterAsync(masters, cancellation).ConfigureAwait(false) is { } node)
+            {
+                Withdraw(node);
+            }
+            else if (!connection.HasNotification)
+            {
+                OnRegistered(nodes);
+                wait?.OnRegistered(nodes);
+                await WaitForChangeAsync(connection).ConfigureAwait(false);
+            }
         }
 
         await connection.CloseAsync(cancellation).ConfigureAwait(false);
+        _session = ZooKeeperSession.New(_sessionTimeout);
+    }
+
+    private void Withdraw(string realNode)
+    {
+        RealNodes.TryAdd($"{_url}", realNode);
+
+        // Before the first registration, the start ends with this text instead.
+        var isStarting = _logged == LoggedState.Starting && _leaderWait is not { HasEnded: true };
+        if (!isStarting && Withdrawal is { } withdrawal)
+        {
+            _logger.ZooKeeperLeft(withdrawal.FullText);
+        }
+    }
+
+    private async Task WaitForChangeAsync(ZooKeeperConnection connection)
+    {
+        using var end = new CancellationTokenSource();
+        var watching = WakeUpAsync();
+        await WaitAsync(_session.Timeout / 3).ConfigureAwait(false);
+        await end.CancelAsync().ConfigureAwait(false);
+        await watching.ConfigureAwait(false);
+
+        async Task WakeUpAsync()
+        {
+            // The next call reports a broken connection.
+            await connection.AwaitNotificationAsync(end.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (!end.IsCancellationRequested)
+            {
+                _wakeUps.Writer.TryWrite(true);
+            }
+        }
     }
 
     /// <summary>Waits for a new list of masters or for shutdown, but no longer than the given

@@ -29,9 +29,9 @@ internal static partial class ZooKeeperLog
     [LoggerMessage(
         65,
         LogLevel.Warning,
-        "{Url} also has masters that are not of this mock: {Names}. Clients follow the lowest "
-            + "number. Those of a killed run go when its session expires; if they are another "
-            + "cluster's, choose another path. Two mesos-master stand-ins are two clusters; for a "
+        "{Url} also has the masters of another mock: {Names}. Clients follow the lowest "
+            + "number. Those of a killed run go when its session expires; if that mock still "
+            + "runs, choose another path. Two mesos-master stand-ins are two clusters; for a "
             + "failover, start one and run \"mesosmock ctl master failover\"")]
     public static partial void ZooKeeperShared(this ILogger logger, ZooKeeperUrl url, string names);
 
@@ -42,4 +42,7 @@ internal static partial class ZooKeeperLog
             + "the name by which clients reach the mock")]
     public static partial void ZooKeeperHasLoopback(
         this ILogger logger, ZooKeeperUrl url, IPAddress ip);
+
+    [LoggerMessage(67, LogLevel.Error, "{Reason:l}")]
+    public static partial void ZooKeeperLeft(this ILogger logger, string reason);
 }

@@ -31,8 +31,8 @@ public sealed class ReadinessTests
     }
 
     [Theory]
-    [InlineData("zk://host/mesos", "zk://host/mesos/2")]
-    [InlineData("zk://host/mesos/", "zk://host/mesos/2")]
+    [InlineData("zk://host/mesos", "zk://host/mesos/mock2")]
+    [InlineData("zk://host/mesos/", "zk://host/mesos/mock2")]
     [InlineData(null, null)]
     public void A_parallel_mock_gets_its_own_ZooKeeper_node(string? url, string? expected)
     {

@@ -67,6 +67,12 @@ internal sealed class Relay : IAsyncDisposable
         {
             await server.WriteAsync(request, _stopping.Token);
             var answer = await ReadAsync(server);
+            while (IsNotification(answer))
+            {
+                await client.WriteAsync(answer, _stopping.Token);
+                answer = await ReadAsync(server);
+            }
+
             if (await OnAnswer(answer) is not { } passed)
             {
                 return;
@@ -75,6 +81,9 @@ internal sealed class Relay : IAsyncDisposable
             await client.WriteAsync(passed, _stopping.Token);
         }
     }
+
+    private static bool IsNotification(byte[] packet) =>
+        BinaryPrimitives.ReadInt32BigEndian(packet.AsSpan(sizeof(int))) == -1;
 
     private async Task<byte[]> ReadAsync(NetworkStream stream)
     {

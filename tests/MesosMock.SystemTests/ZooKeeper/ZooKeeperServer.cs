@@ -67,6 +67,9 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
             zk.create(prefix, None, ephemeral=True, sequence=True, makepath=True)
             return []
 
+        def changes(path):
+            return [dict(Name=path, Data=str(zk.exists(path).cversion), Owner=0, Acl="")]
+
         def delete(path):
             zk.delete(path)
             return []
@@ -123,8 +126,8 @@ public sealed class ZooKeeperServer : IAsyncLifetime, IDisposable
         _ = await AskAsync("nodes", "/none");
     }
 
-    /// <summary>Runs a command in the ZooKeeper client Kazoo: nodes, leader, join, number or
-    /// delete.</summary>
+    /// <summary>Runs a command in the ZooKeeper client Kazoo: nodes, leader, join, number, changes
+    /// or delete.</summary>
     public async Task<Node[]> AskAsync(string command, string path)
     {
         Assert.True(_client is not null, "ZooKeeper or Kazoo is not installed");

@@ -74,7 +74,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
         var nodes = await server.AskAsync("nodes", _path);
         Assert.Equal(["json.info_0000000001", "log_replicas"], nodes.Select(node => node.Name));
         Assert.Equal([true, false], nodes.Select(node => node.Owner != 0));
-        Assert.All(nodes, node => Assert.Equal("world:31", node.Acl));
+        Assert.All(nodes, node => Assert.Equal("world:31 digest:1", node.Acl));
         Assert.Equal(
             """
             {"address":{"hostname":"m1","ip":"127.0.0.1","port":5050},
@@ -183,7 +183,7 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
 
         await UntilLoggedAsync("not allowed; check user and password");
         var nodes = await server.AskAsync("nodes", _path);
-        Assert.Equal(["world:1 digest:31", "world:1 digest:31"], nodes.Select(node => node.Acl));
+        Assert.Equal(2, nodes.Count(node => node.Acl == "world:1 digest:31 digest:1"));
         Assert.NotEqual(0, _log.Count("zk://mesos:***@127.0.0.1"));
         Assert.Equal(0, _log.Count("s3"));
     }
@@ -246,20 +246,21 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task A_foreign_znode_is_logged_and_kept_and_a_deleted_master_znode_is_recreated()
+    public async Task Another_mocks_znode_is_logged_and_kept_and_a_deleted_own_one_is_recreated()
     {
-        var foreign = await server.AskAsync("join", _path);
+        await using var other = Open($"127.0.0.1:{server.Port}");
+        Update(other, "z");
+        await UntilAsync("z");
         await using var group = Open($"127.0.0.1:{server.Port}");
         Update(group, "a");
-        await UntilAsync("? a");
+        await UntilAsync("z a");
 
         await server.AskAsync("delete", $"{_path}/json.info_0000000002");
-        Update(group, "a");
-        await UntilAsync("? a");
+        await UntilAsync("z a");
         await group.DisposeAsync();
 
-        Assert.Equal("?", await MastersAsync());
-        Assert.Equal(1, _log.Count($"not of this mock: {foreign[0].Name}."));
+        Assert.Equal("z", await MastersAsync());
+        Assert.Equal(1, _log.Count("of another mock: json.info_0000000001."));
     }
 
     [FactWithZooKeeper]
@@ -358,8 +359,6 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
         Assert.False(wait.IsCompleted);
 
         other.Update([]);
-        await UntilAsync("b c");
-        Update(group, "b");
 
         await wait;
     }
@@ -367,7 +366,10 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     [FactWithZooKeeper]
     public async Task The_wait_for_a_killed_runs_node_outlasts_the_granted_session_timeout()
     {
-        await server.AskAsync("join", _path);
+        await using var other = Open($"127.0.0.1:{server.Port}");
+        Update(other, "a");
+        await UntilLoggedAsync("the masters register at");
+        await UntilAsync("a");
 
         Assert.Contains("after 30 s", await GiveUpAsync(sessionSeconds: 10));
         Assert.Contains("after 80 s", await GiveUpAsync(sessionSeconds: 40));
@@ -377,23 +379,49 @@ public sealed class ZooKeeperTests(ZooKeeperServer server) : IClassFixture<ZooKe
     }
 
     [FactWithZooKeeper]
-    public async Task The_lowest_number_leads_under_any_prefix()
+    public async Task A_real_master_that_comes_between_list_and_create_leads_and_is_found()
     {
-        await server.AskAsync("number", $"{_path}/member_");
+        await using var relay = new Relay(server.Port);
         using var connection = new ZooKeeperConnection(TimeProvider.System, Patience.Max);
         var session = await connection.OpenAsync(
-            new(IPAddress.Loopback, server.Port), ZooKeeperSession.New(Patience.Max), default);
+            new(IPAddress.Loopback, relay.Port), ZooKeeperSession.New(Patience.Max), default);
         Assert.NotNull(session);
         var nodes = new MasterNodes(connection, _path, session.Id);
+        Assert.Null(await nodes.RegisterAsync([], default));
+        var answers = 0;
+        relay.OnAnswer = async answer =>
+        {
+            answers++;
+            if (answers == 1)
+            {
+                await server.AskAsync("join", _path);
+            }
 
-        await nodes.ReadAsync(default);
-        await nodes.WriteAsync(["own"], default);
-        var before = nodes.ForeignLeader;
-        await server.AskAsync("delete", $"{_path}/member_0000000000");
-        await server.AskAsync("number", $"{_path}/info_");
-        await nodes.ReadAsync(default);
+            return answer;
+        };
 
-        Assert.Equal(("member_0000000000", null), (before, nodes.ForeignLeader));
+        var realNode = await nodes.RegisterAsync([MasterNodes.DataOf(Master("a"))], default);
+
+        Assert.Equal($"{_path}/json.info_0000000001", realNode);
+        Assert.Equal("? a", await MastersAsync());
+    }
+
+    [FactWithZooKeeper]
+    public async Task A_new_session_does_not_register_beside_a_master_that_came_in_the_outage()
+    {
+        await using var relay = new Relay(server.Port);
+        await using var group = Open($"127.0.0.1:{relay.Port}", sessionSeconds: 1.5);
+        Update(group, "a");
+        await UntilAsync("a");
+        relay.IsDown = true;
+        await UntilAsync("");
+        await server.AskAsync("join", _path);
+        var before = await server.AskAsync("changes", _path);
+
+        relay.IsDown = false;
+
+        await UntilLoggedAsync("shows that real masters use it");
+        Assert.Equal(before, await server.AskAsync("changes", _path));
     }
 
     [FactWithZooKeeper]
