@@ -61,7 +61,12 @@ internal sealed class ClientProcesses(TimeProvider time)
         }
 
         var name = Read(() => File.ReadAllLines($"/proc/{holder.Id}/comm")).FirstOrDefault();
-        return new(holder.Id, holder.Start, name ?? "") { IsRelay = IsRelay(holder.Id, sockets) };
+        var files = ListFiles(holder.Id).ToHashSet();
+        return new(holder.Id, holder.Start, name ?? "")
+        {
+            IsRelay = IsRelay(files, sockets),
+            IsListening = sockets.Exists(one => one.IsListening && files.Contains(one.Link)),
+        };
     }
 
     private bool TryCountSearch()
@@ -115,9 +120,8 @@ internal sealed class ClientProcesses(TimeProvider time)
             .SelectMany(link => Read(() => [new FileInfo(link).LinkTarget ?? ""]));
 
     /// <summary>A proxy has accepted the framework's connection before it opens its own.</summary>
-    private static bool IsRelay(int process, List<SocketRow> sockets)
+    private static bool IsRelay(HashSet<string> files, List<SocketRow> sockets)
     {
-        var files = ListFiles(process).ToHashSet();
         var served = sockets.Where(one => one.IsListening).Select(one => one.Port).ToHashSet();
         return files.Contains(TunnelDevice) || sockets.Exists(socket =>
             !socket.IsListening && served.Contains(socket.Port) && files.Contains(socket.Link));

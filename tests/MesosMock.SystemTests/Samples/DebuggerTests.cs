@@ -1,8 +1,9 @@
+using System.Net.WebSockets;
 using System.Text.Json;
 
 namespace MesosMock.SystemTests.Samples;
 
-/// <summary>Stops the Java sample at a breakpoint of a real debugger.</summary>
+/// <summary>Runs samples under real debuggers.</summary>
 [Trait(Tier.Name, Tier.System)]
 public sealed class DebuggerTests
 {
@@ -36,6 +37,49 @@ public sealed class DebuggerTests
 
         await free.AwaitVerdictAsync("pass");
         Assert.Empty(await free.ListFindingsAsync());
+    }
+
+    [FactWith("bash", "setsid", "node")]
+    public async Task A_restart_of_Node_under_an_attached_debugger_is_a_step_of_the_story()
+    {
+        using var configuration = new TemporaryFile($"{Stated}timeout = 'never'");
+        using var folder = new TemporaryFolder("samples/javascript/framework.mjs");
+        await using var mock = await MockProcess.StartAsync("--config", configuration.Path);
+        using var firstDebugger = new ClientWebSocket();
+        using var secondDebugger = new ClientWebSocket();
+        await using var first = await StartAsync(firstDebugger);
+        await mock.Control.WaitAsync("count(task(state=RUNNING)) == 3");
+        await mock.Control.DoAsync("master failover --gap 5s");
+
+        await first.SignalAsync("KILL");
+        await UntilToldAsync("ended: node (pid");
+        await using var second = await StartAsync(secondDebugger);
+
+        var stories = await UntilToldAsync("SUBSCRIBE");
+        Assert.DoesNotContain("behind a proxy", stories);
+
+        async Task<BackgroundProgram> StartAsync(ClientWebSocket debugger)
+        {
+            var master = $"http://127.0.0.1:{mock.Port}";
+            var node = new BackgroundProgram(
+                ["node", "--inspect-brk=127.0.0.1:0", "framework.mjs", master], folder.Path);
+            var address = (await node.LineWithAsync("ws://")).Split(' ')[^1];
+            await debugger.ConnectAsync(new Uri(address), default);
+            var run = """{"id":1,"method":"Runtime.runIfWaitingForDebugger"}"""u8.ToArray();
+            await debugger.SendAsync(run, WebSocketMessageType.Text, endOfMessage: true, default);
+            return node;
+        }
+
+        async Task<string> UntilToldAsync(string step)
+        {
+            var text = "";
+            await Patience.UntilAsync(async () =>
+            {
+                (_, text) = await mock.Control.ReadAsync("stories");
+                return text.Contains(step) ? null : $"{step} in {text}";
+            });
+            return text;
+        }
     }
 
     /// <summary>The sample under <c>jdb</c>, of which the mock knows nothing.</summary>

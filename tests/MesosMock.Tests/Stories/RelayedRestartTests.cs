@@ -26,7 +26,7 @@ public sealed class RelayedRestartTests
         var relay = kind switch
         {
             "tunnel" => new(77, Start: 0, "ssh"),
-            "proxy" => new(77, Start: 0, "nginx") { IsRelay = true },
+            "proxy" => new(77, Start: 0, "nginx") { IsRelay = true, IsListening = true },
             _ => ClientProcess.Hidden,
         };
 

@@ -9,9 +9,13 @@ internal sealed record ClientProcess(int Id, long Start, string Name)
     /// <summary>The server has looked, and has found no process.</summary>
     public static readonly ClientProcess Hidden = new(0, 0, "");
 
-    /// <summary>Whether it seems to connect for others, so that its life says nothing about the
-    /// framework's.</summary>
+    /// <summary>Whether it seems to connect for others, so that it may outlive the framework.
+    /// </summary>
     public bool IsRelay { get; init; }
+
+    /// <summary>Whether it has a listening socket. A relay without one may serve a single
+    /// connection, and end with it.</summary>
+    public bool IsListening { get; init; }
 
     public bool IsWatchable => !IsRelay && this != Hidden;
 

@@ -40,15 +40,21 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     // The framework of the newest SUBSCRIBE.
     private Framework? _subscriber;
 
+    // The framework's process; null if it has ended or cannot be seen.
+    private ClientProcess? _process;
+
+    // A framework looks like a relay while a debugger or a client of its API is connected. So the
+    // end of such a process counts, although its life proves nothing.
+    private ClientProcess? _possibleRelay;
+
     /// <summary>The newest end of a stream or a process; null for none.</summary>
     public ManualStop? Last { get; private set; }
 
     /// <summary>The reason for <see cref="Last"/>.</summary>
     public StopReason Reason => StopRules.Decide(_facts);
 
-    /// <summary>The framework's process, which the server is to watch; null if it has ended or
-    /// cannot be seen.</summary>
-    public ClientProcess? Watched { get; private set; }
+    /// <summary>The process whose end the server is to report; null for none.</summary>
+    public ClientProcess? Watched => _process ?? _possibleRelay;
 
     /// <summary>The newest process whose end the server has seen; null for none.</summary>
     public ClientProcess? Ended { get; set; }
@@ -58,7 +64,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     public IReadOnlyList<Reconnect> Reconnects { get; private set; } = [];
 
     /// <summary>Whether the mock sees the framework's process, and that runs.</summary>
-    public bool IsProcessRunning => Watched is not null;
+    public bool IsProcessRunning => _process is not null;
 
     public bool IsStoppedByUser => Last is { Return: null } && Reason == StopReason.User;
 
@@ -91,7 +97,8 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
             return;
         }
 
-        Watched = null;
+        _process = null;
+        _possibleRelay = null;
         if (framework.UnregisteredAt is null && TryBeginWithoutProcess(framework, entry)
             && framework.StreamId is null)
         {
@@ -108,10 +115,10 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         }
 
         // A framework looks like a relay while a client uses its own API.
-        var isSameProcess = Watched?.IsSameAs(subscribe.Process) is true;
-        var process = isSameProcess ? Watched : subscribe.Process;
+        var isSameProcess = _process?.IsSameAs(subscribe.Process) is true;
+        var process = isSameProcess ? _process : subscribe.Process;
         var hasSameId = _subscriber?.Id == framework.Id;
-        if (hasSameId && Watched is not null && process is { IsWatchable: true } && !isSameProcess)
+        if (hasSameId && IsProcessRunning && process is { IsWatchable: true } && !isSameProcess)
         {
             // The new process is there before the old one has ended.
             TryBeginWithoutProcess(framework, entry - 1);
@@ -141,7 +148,8 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         };
         var isRestart = reason is StopReason.User or StopReason.RestartAfterCrash;
         _subscriber = framework;
-        Watched = process is { IsWatchable: true } ? process : null;
+        _process = process is { IsWatchable: true } ? process : null;
+        _possibleRelay = process is { IsRelay: true, IsListening: true } ? process : null;
         if (!isRestart && process is not null && StopRules.FindDoubt(facts) is { } kind)
         {
             AddReconnect(framework.Info.Name, kind, process);
