@@ -23,7 +23,8 @@ public static class MockScenario
     /// <param name="cancellationToken">Ends the scenario.</param>
     /// <returns>The report, as <c>mesosmock scenario run</c> prints it.</returns>
     /// <exception cref="ArgumentException">The file cannot be read or has mistakes.</exception>
-    /// <exception cref="ExpectationException">A step failed or could not be run.</exception>
+    /// <exception cref="ExpectationException">A step failed or could not be run, or the
+    /// scenario does not apply.</exception>
     public static async Task<string> RunAsync(
         string file,
         Func<MockCluster, RunningFramework> startFramework,
@@ -110,7 +111,7 @@ public static class MockScenario
             lines.AddRange(TextReport.End(result, again: null));
             var hasFailed = result.Verdict switch
             {
-                Verdict.Fail or Verdict.Unclear => true,
+                Verdict.Fail or Verdict.Unclear or Verdict.NotApplicable => true,
                 Verdict.Weak => options.FailOnWeak,
                 _ => false,
             };

@@ -9,6 +9,9 @@ namespace MesosMock.Scenarios.Exploring;
 internal sealed record ExploreResult(
     FrameworkFacts Facts, int Sequences, IReadOnlyList<ExploreFinding> Findings)
 {
+    /// <summary>How many of the sequences were unclear, or did not apply.</summary>
+    public int Undecided { get; init; }
+
     /// <summary>How many failing fault sequences did not fail again when rerun.</summary>
     public int Unconfirmed { get; init; }
 
@@ -29,7 +32,7 @@ internal sealed record ExploreResult(
                 return ExitCodes.Refused;
             }
 
-            return Sequences == 0 || Unconfirmed > 0 ? ExitCodes.Broken : ExitCodes.Good;
+            return Sequences == Undecided || Unconfirmed > 0 ? ExitCodes.Broken : ExitCodes.Good;
         }
     }
 
@@ -69,6 +72,11 @@ internal sealed record ExploreResult(
         }
 
         var notes = new List<string>();
+        if (Sequences == Undecided)
+        {
+            notes.Add("nothing was tested: no sequence could judge the framework");
+        }
+
         if (Unconfirmed > 0)
         {
             notes.Add($"{Counts.Of(Unconfirmed, "sequence")} failed once, and not again");

@@ -19,6 +19,7 @@ internal sealed class Explorer(
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
     private int _drawn;
     private int _judged;
+    private int _undecided;
     private int _unconfirmed;
 
     /// <summary>The number of fault sequences that have a verdict.</summary>
@@ -70,6 +71,7 @@ internal sealed class Explorer(
         var reached = _reached.Keys.Concat(failing.Select(fault => fault.Name));
         return new(_facts, _judged, [.. findings])
         {
+            Undecided = _undecided,
             Unconfirmed = _unconfirmed,
             Unreached = [.. applicable.Select(fault => fault.Name).Except(reached)],
         };
@@ -158,6 +160,11 @@ internal sealed class Explorer(
         var id = $"burst-{number}";
         var result = await player.PlayAsync(sequence.ToCheck(id), _facts);
         Interlocked.Increment(ref _judged);
+        if (!result.IsJudged)
+        {
+            Interlocked.Increment(ref _undecided);
+        }
+
         NoteReached(sequence, result);
         if (result.Verdict != Verdict.Fail)
         {

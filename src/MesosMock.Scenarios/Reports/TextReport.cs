@@ -64,9 +64,12 @@ internal static class TextReport
     /// <summary>The line with the totals, printed after several scenarios have run.</summary>
     public static IEnumerable<string> Total(IReadOnlyList<ScenarioResult> results, int files)
     {
+        string[] untested = ScenarioResult.NoneApplies(results)
+            ? ["nothing was tested: no scenario applies"]
+            : [];
         if (files == 1)
         {
-            return [];
+            return untested;
         }
 
         var counts = results
@@ -82,7 +85,7 @@ internal static class TextReport
             counts.Add($"{files - results.Count} not run");
         }
 
-        return Wrap("", $"{files} scenarios: {string.Join(", ", counts)}{note}");
+        return Wrap("", $"{files} scenarios: {string.Join(", ", counts)}{note}").Concat(untested);
     }
 
     /// <summary>Why a step did not pass, with its evidence.</summary>

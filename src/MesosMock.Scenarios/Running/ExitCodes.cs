@@ -14,7 +14,8 @@ internal static class ExitCodes
     /// <summary>No mock master is reachable, or no framework subscribed to be judged.</summary>
     public const int NotReachable = 3;
 
-    /// <summary>No step or check failed, but one could not be carried out.</summary>
+    /// <summary>No step or check failed, but one could not be carried out, or nothing was
+    /// tested.</summary>
     public const int Broken = 4;
 
     public const int Internal = 5;

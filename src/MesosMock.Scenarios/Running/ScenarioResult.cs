@@ -149,8 +149,11 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
         }
 
         var isUnclear = results.Any(result => result.Verdict == Verdict.Unclear);
-        return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
+        return isUnclear || NoneApplies(results) ? ExitCodes.Broken : ExitCodes.Good;
     }
+
+    public static bool NoneApplies(IReadOnlyList<ScenarioResult> results) =>
+        results.All(result => result.Verdict == Verdict.NotApplicable);
 
     public static string WordOf(Verdict verdict) => verdict switch
     {

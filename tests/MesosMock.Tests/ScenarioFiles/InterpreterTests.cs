@@ -15,7 +15,7 @@ public sealed class InterpreterTests
     [InlineData("{ expect = 'call(KILL)', otherwise = 'weak' }", "weak: 0")]
     [InlineData("{ wait = 'call(KILL)' }, { do = 'panic' }", "broken skipped: 4")]
     [InlineData("{ expect = 'call(KILL)' }, { wait = 'call(KILL)' }", "fail broken: 1")]
-    [InlineData("{ need = 'call(KILL)' }, { do = 'panic' }", "n/a skipped: 0")]
+    [InlineData("{ need = 'call(KILL)' }, { do = 'panic' }", "n/a skipped: 4")]
     [InlineData("{ expect = 'call(KILL)' }, { need = 'call(KILL)' }", "fail n/a: 1")]
     [InlineData("{ wait = 'event(SUBSCRIBED)' }, { never = 'event(SUBSCRIBED)' }", "pass pass: 0")]
     [InlineData("{ wait = 'event(SUBSCRIBED)' }, { never = 'event(FAILURE)' },"

@@ -21,13 +21,20 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
     private string Kind => Facts.AbortReason is null ? TextTypes.WordOf(Facts.Kind) : "";
 
+    /// <summary>Why nothing was tested, unless an unclear check is reported as an error already.
+    /// </summary>
+    private string? UntestedWithoutError => grade.Checks.Any(
+        check => check.Verdict == Verdict.Unclear && grade.Baseline.Excuse(check) is null)
+        ? null
+        : grade.WhyUntested;
+
     public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, json =>
     {
         json.WriteString("profile", TextTypes.WordOf(grade.Plan.Profile));
         json.WriteNumber("seed", grade.Plan.Server.Cluster.Seed);
         json.WriteSeconds("seconds", grade.Duration.TotalSeconds);
         json.WriteNumber("exit_code", grade.ExitCode);
-        json.WriteString("trouble", Facts.AbortReason);
+        json.WriteString("trouble", Facts.AbortReason ?? grade.WhyUntested);
         json.WriteStartObject("framework");
         json.WriteString("name", Facts.Seen.Name);
         json.WriteString("kind", Facts.AbortReason is null ? Kind : null);
@@ -97,6 +104,11 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             {
                 yield return $"::{kind.Key} title={Title}::{kind.Count() - shown} more in the log";
             }
+        }
+
+        if (UntestedWithoutError is { } why)
+        {
+            yield return $"::error title={Title}::{Escape(why)}";
         }
 
         static string Escape(string text) =>
@@ -169,6 +181,15 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             {
                 Type = "interrupted",
                 Message = "the run was interrupted",
+            };
+        }
+
+        if (UntestedWithoutError is { } why)
+        {
+            yield return new JUnitCase("grade", "run", grade.Duration, JUnitOutcome.Error)
+            {
+                Type = CheckResult.Unclear,
+                Message = why,
             };
         }
     }

@@ -72,6 +72,31 @@ internal sealed record GradeResult(
     public IEnumerable<CheckResult> NowPassing =>
         Checks.Where(check => check.Verdict == Verdict.Pass && Baseline.Has(check.Check));
 
+    /// <summary>Why the run is no success even if no check fails; null if it has tested the
+    /// framework.</summary>
+    public string? WhyUntested
+    {
+        get
+        {
+            if (IsInterrupted || HasNoFramework)
+            {
+                return null;
+            }
+
+            if (Facts is { Kind: FrameworkKind.Idle, AbortReason: null } && Plan.Kind is null)
+            {
+                return $"its work was not tested: {Facts.FindUnmetNeed(Needs.Tasks)}. If it is "
+                    + "meant to run no task, give --kind idle";
+            }
+
+            // The check baseline injects no failure, so it only counts if no other was wanted.
+            var wanted = Checks.Where(one => Checks is [_] || one.Check != CheckCatalogue.Baseline);
+            return wanted.Any(check => check.IsJudged)
+                ? null
+                : "nothing was tested: no check could judge the framework";
+        }
+    }
+
     public int ExitCode
     {
         get
@@ -93,7 +118,7 @@ internal sealed record GradeResult(
             }
 
             var isUnclear = unexcused.Exists(check => check.Verdict == Verdict.Unclear);
-            return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
+            return isUnclear || WhyUntested is not null ? ExitCodes.Broken : ExitCodes.Good;
         }
     }
 
@@ -115,6 +140,9 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
     public const string Unclear = "unclear";
 
     public Verdict Verdict => Judgement.Verdict;
+
+    /// <summary>Whether the verdict says how the framework did.</summary>
+    public bool IsJudged => Verdict is Verdict.Pass or Verdict.Weak or Verdict.Fail;
 
     /// <summary>What has decided the verdict; null for a plain pass, and if the check was not
     /// played.</summary>

@@ -239,10 +239,15 @@ internal static partial class GradeText
             .Select(entry => entry with { LeftOut = 0 }),
     ];
 
-    /// <summary>Lists the checks that were not judged, and the baseline entries that are no longer
+    /// <summary>Lists what was not judged, and the baseline entries that are no longer
     /// needed.</summary>
     public static IEnumerable<string> Rest(GradeResult grade)
     {
+        if (grade.WhyUntested is { } why)
+        {
+            yield return why;
+        }
+
         (string Title, Verdict Verdict)[] kinds =
         [
             (CheckResult.Unclear, Verdict.Unclear), ("not judged", Verdict.NotApplicable),
@@ -312,7 +317,8 @@ internal static partial class GradeText
     /// result does not look conclusive.</summary>
     private static string[] MentionFull(GradeResult grade)
     {
-        var isClean = grade.Count(Verdict.Fail) == 0 && grade.Count(Verdict.Pass) > 0;
+        var isClean = grade.Count(Verdict.Fail) == 0 && grade.Count(Verdict.Pass) > 0
+            && grade.WhyUntested is null;
         var more = CheckCatalogue.Of(Profile.Full).Count(one => one.Profile > grade.Plan.Profile);
         return isClean && more > 0 && !grade.Plan.IsSelection
             ? ["", $"--profile full has {more} more checks, such as two failures at once."]
