@@ -27,8 +27,8 @@ internal sealed record Settings
     /// <summary>Whether to print where the mock listens as JSON. Flag <c>--json</c>.</summary>
     public bool PrintsJson { get; init; }
 
-    /// <summary>The lowest severity of a finding that causes exit code 1. Flag
-    /// <c>--fail-on</c>.</summary>
+    /// <summary>The lowest severity of a finding that causes exit code 1; a failed verdict counts
+    /// as an error, and a weak one as a warning. Flag <c>--fail-on</c>.</summary>
     /// <value>Default null: findings do not affect the exit code.</value>
     public Severity? FailOn { get; init; }
 

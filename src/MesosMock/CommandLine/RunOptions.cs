@@ -39,8 +39,8 @@ internal sealed class RunOptions(Func<byte[]> readInput)
 
     private readonly Option<string?> _failOn = TextOptions.Create(
         "--fail-on", "SEVERITY",
-        "End with exit code 1 if the linter has a finding of this severity or a "
-            + "worse one: error, warning or hint.");
+        "End with exit code 1 after a failed verdict, or a linter's finding of this severity or a "
+            + "worse one: error, warning (a weak verdict, too) or hint.");
 
     private readonly Option<string?> _exitWith = TextOptions.Create(
         "--exit-with", "PID",
@@ -157,7 +157,11 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         List<string> problems = [];
         var ownerId =
             TextOptions.Read(result, _exitWith, TextTypes.Long(1, int.MaxValue), problems);
-        problems.AddRange(FindFailOnProblems(result.GetValue(_failOn), loaded.Settings));
+        if (result.GetValue(_failOn) is { } severity && Severities.Find(severity) is null)
+        {
+            problems.Add($"{_failOn.Name}: {Severities.Explain(severity)}");
+        }
+
         problems.AddRange(FindEmptyPaths(result));
         if (ReportOptions.FindProblem(result, _html) is { } htmlProblem)
         {
@@ -314,23 +318,6 @@ internal sealed class RunOptions(Func<byte[]> readInput)
                 var writer = uses.Last(use => use.IsWritten);
                 yield return $"{writer.Name}: {uses.Key} is also the file of {uses.First().Name}";
             }
-        }
-    }
-
-    private IEnumerable<string> FindFailOnProblems(string? severity, Settings? settings)
-    {
-        if (severity is null)
-        {
-            yield break;
-        }
-
-        if (Severities.Find(severity) is null)
-        {
-            yield return $"{_failOn.Name}: {Severities.Explain(severity)}";
-        }
-        else if (settings is { Server.Lint.IsEnabled: false })
-        {
-            yield return $"{_failOn.Name}: needs the linter, and [lint] enabled is false";
         }
     }
 

@@ -170,7 +170,8 @@ internal static class RunCommand
 
         // A warm-up that has failed costs only time, and must not cost the run its results.
         await warmUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return Conclude(clusters, keeper, time.GetElapsedTime(start), settings, loggers);
+        var uptime = time.GetElapsedTime(start);
+        return Conclude(clusters, keeper, uptime, settings, loggers, hasConsole);
 
         void GoOnHeadless(Exception error)
         {
@@ -248,7 +249,8 @@ internal static class RunCommand
         ResultKeeper keeper,
         TimeSpan uptime,
         Settings settings,
-        RunLoggers loggers)
+        RunLoggers loggers,
+        bool hasConsole)
     {
         var findings = clusters.Findings;
         List<Finding> failures = settings.FailOn is { } least ? [.. findings.From(least)] : [];
@@ -272,8 +274,14 @@ internal static class RunCommand
             summary += "; a file is incomplete, see the log";
         }
 
-        var isGood = !hasBrokenFile && failures is [] && keeper.Problem is null;
-        var exitCode = isGood ? ExitCodes.Good : ExitCodes.Refused;
+        var hasOtherFailure = hasBrokenFile || failures is not [] || keeper.Problem is not null;
+        var exitCode = new RunExit(settings, hasConsole)
+            .CodeOf(keeper.Results, clusters.Summary, hasOtherFailure);
+        if (exitCode == ExitCodes.NotReachable)
+        {
+            lines.Add("nothing was tested: no framework has subscribed");
+        }
+
         return (exitCode, string.Join(Environment.NewLine, [.. lines, summary]));
     }
 

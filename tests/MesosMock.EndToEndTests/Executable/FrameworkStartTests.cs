@@ -48,14 +48,15 @@ public sealed class FrameworkStartTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task A_run_in_which_nobody_subscribed_ends_with_the_refusal_and_exit_code_0()
+    public async Task A_run_in_which_nobody_subscribed_ends_with_the_refusal_and_exit_code_3()
     {
         await using var mock = await MockProcess.StartAsync("--fail-on", "warning");
         await Http.RawConnection.AskAsync(mock.Port, "GET", "/api/v1/scheduler", "", "X: y");
 
         var (code, output, errors) = await mock.StopAsync("TERM");
 
-        Assert.Equal(0, code);
+        Assert.Equal(3, code);
+        Assert.Contains("nothing was tested: no framework has subscribed", errors);
         Assert.Contains("hint: a request refused with 405", output + errors);
     }
 

@@ -63,12 +63,9 @@ public sealed class LintTests
 
         var (asked, _, refusal) = await CtlAsync(mock, "lint");
         var (waited, _, _) = await CtlAsync(mock, "wait", "not lint(error)");
-        var (started, _, problem) = await MockProcess.RunAsync(
-            "--headless", "--port", "0", "--fail-on", "error", "-c", file.Path);
 
-        Assert.Equal((1, 1, 2), (asked, waited, started));
+        Assert.Equal((1, 1), (asked, waited));
         Assert.Contains("switched off", refusal);
-        Assert.Contains("needs the linter", problem);
     }
 
     [LinuxTheory(Linux.Processes)]

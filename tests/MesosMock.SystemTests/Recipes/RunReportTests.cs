@@ -24,10 +24,10 @@ public sealed class RunReportTests
             {FailOnce}
             ctl scheduler replay || exit 2
             await 'replay, fail' log
-            kill $mock; wait; trap - EXIT
-            tail -n 5 log
+            kill $mock; wait $mock; code=$?; trap - EXIT
+            tail -n 5 log; exit $code
             """,
-            exitCode: 0,
+            exitCode: 1,
             @"2 verdicts: 2 fail fail #\d+ fail task web-1.1: .* fail replay of "
                 + @"fail task .*\(cluster 2\).* report: run.html ran .* tasks: 6 launched");
 

@@ -131,6 +131,9 @@ internal sealed class RunResults
         return hasChanged;
     }
 
+    public int CountOf(Verdict verdict) =>
+        _dropped.GetValueOrDefault(verdict) + All.Count(result => result.Verdict == verdict);
+
     /// <summary>Such as <c>5 verdicts: 3 pass, 2 fail</c>.</summary>
     public string Count()
     {
@@ -189,9 +192,6 @@ internal sealed class RunResults
 
     private static TimeSpan DurationOf(ActionStory story, ClusterResults cluster) =>
         (story.EndedAt ?? cluster.Now) - story.FailedAt;
-
-    private int CountOf(Verdict verdict) =>
-        _dropped.GetValueOrDefault(verdict) + All.Count(result => result.Verdict == verdict);
 
     /// <summary>The actions of a check or a replay have no verdicts of their own. That the
     /// configuration has failed nothing counts once, and not again with each cluster.</summary>
