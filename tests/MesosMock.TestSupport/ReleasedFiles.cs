@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 namespace MesosMock.TestSupport;
 
 /// <summary>
-/// The files of earlier releases. A test that fails on them has found a break of compatibility.
-/// Each folder of <c>tests/Released</c> has the files of one release, and their checksums.
+/// What users have stored with earlier releases. Each folder of <c>tests/Released</c> has the files
+/// of one release, and their checksums.
 /// </summary>
 internal static class ReleasedFiles
 {
@@ -14,9 +14,8 @@ internal static class ReleasedFiles
     public const string Fourth = "0310462";
     public const string Fifth = "864892c";
 
-    /// <summary>The folder with the newest package, and with the lists of what any release has
-    /// offered.</summary>
-    public const string Cumulative = "all";
+    /// <summary>The folder with the lists of what the newest release has documented.</summary>
+    public const string Documented = "all";
 
     /// <summary>The folder with exports of 0.8.0, and with their results in that release.</summary>
     public const string Exports = "dbab511/exports";
@@ -24,21 +23,22 @@ internal static class ReleasedFiles
     public const string Checksums = "SHA256SUMS";
 
     /// <summary>Each folder, with the start of the checksum of its list of checksums. A new release
-    /// adds a line, and changes only that of <see cref="Cumulative"/>.</summary>
+    /// adds a line, and changes only that of <see cref="Documented"/>.</summary>
     public static IReadOnlyList<(string Name, string Checksum)> Folders { get; } =
     [
-        (First, "363b2ffa0bd56fc6"),
-        (Second, "7b804e23bfbebb7b"),
-        (Third, "6d5713cf798b25b9"),
-        (Fourth, "f16ca1c0a511e9e9"),
-        (Fifth, "bfe5fecd276731e4"),
-        ("04b9485", "bb8836ebfeb84e46"),
-        ("13fc604", "54537aef9470cc67"),
-        ("dbab511", "db1db1bfc4854049"),
-        ("3f08835", "f8c40cbb1f99f5f7"),
-        ("a2d0276", "93e78ed18413263c"),
-        ("752c052", "b5f4ecf4a9c311b8"),
-        (Cumulative, "dcea3ee0fc32b769"),
+        (First, "7c0073241397a483"),
+        (Second, "cf5668060b6e8e6b"),
+        (Third, "ba1d1b6179e10b8c"),
+        (Fourth, "9c5beea61ca71852"),
+        (Fifth, "c114456d13d8c1cf"),
+        ("04b9485", "e337e690bcf55382"),
+        ("13fc604", "ad7d219e9b47532e"),
+        ("dbab511", "48d861512eaa773a"),
+        ("3f08835", "744b586ba02bfde1"),
+        ("a2d0276", "ebbc70c80a8a0ec5"),
+        ("752c052", "77eb925c5d85df75"),
+        ("76fc905", "6417a9de4bfe9fa1"),
+        (Documented, "379c654a58f9ef20"),
     ];
 
     /// <summary>The same for all folders that have a list of checksums.</summary>
@@ -47,7 +47,7 @@ internal static class ReleasedFiles
 
     /// <summary>The commits of the releases, oldest first.</summary>
     public static IReadOnlyList<string> All { get; } =
-        [.. Folders.Select(folder => folder.Name).Where(name => name != Cumulative)];
+        [.. Folders.Select(folder => folder.Name).Where(name => name != Documented)];
 
     public static string Root => Path.Combine(Checkout.Root, "tests", "Released");
 
@@ -70,15 +70,12 @@ internal static class ReleasedFiles
     public static string PathOf(string folder, string name) =>
         Path.GetFullPath(name, Path.Combine(Root, folder));
 
-    public static string PackageOf(string folder) =>
-        PathOf(folder, NamesIn(folder, "MesosMock.Testing.").Single());
-
     public static string Read(string folder, string name) => File.ReadAllText(PathOf(folder, name));
 
-    /// <summary>The lines of a cumulative list; at least one.</summary>
+    /// <summary>The lines of a list of documented names; at least one.</summary>
     public static string[] LinesOf(string list)
     {
-        var lines = File.ReadAllLines(PathOf(Cumulative, list));
+        var lines = File.ReadAllLines(PathOf(Documented, list));
         Assert.NotEmpty(lines);
         return lines;
     }

@@ -38,11 +38,6 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 mesosmock --version
                 {HasNotices("venv/lib/*/site-packages/mesosmock-*.dist-info/licenses")}
                 """,
-            InstallSources = """
-                python3 -m venv --without-pip --system-site-packages venv
-                cp -r "$sources/mesosmock" venv/lib/*/site-packages
-                printf '[pytest]\naddopts = -p mesosmock.pytest_plugin\n' >pytest.ini
-                """,
             RunFirstTest = $"{RunPytest} ../test_recovery.py",
             RunSteps = $"{RunPytest} -s -W error ../test_case.py",
             RunSample = "python3 framework.py",
@@ -56,10 +51,6 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 ls node_modules/mesosmock/types.d.ts
                 {{HasNotices("node_modules/mesosmock")}}
                 """,
-            InstallSources = """
-                mkdir node_modules
-                cp -r "$sources" node_modules/mesosmock
-                """,
             RunFirstTest = "node --test --test-reporter=spec ../recovery.test.mjs",
             RunSteps = "node --test-reporter=spec ../case.test.mjs",
             RunSample = "node framework.mjs",
@@ -72,25 +63,6 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
                 ls internal/mesosmock/LICENSE
                 go test -c -vet=off -o example.test
                 """,
-            InstallSources = """
-                go mod init example.com/scheduler
-                mkdir -p internal/mesosmock
-                cp "$sources/mesosmock.go" internal/mesosmock
-                go test -c -vet=off -o example.test
-                """,
-            InFirstRelease = (
-                Package: """
-                    go mod init example
-                    mkdir unpacked
-                    tar -xzf "$packages"/mesosmock-*-go.tar.gz --strip-components=1 -C unpacked
-                    go mod edit -require mesosmock@v0.0.0 -replace mesosmock=./unpacked
-                    go test -c -vet=off
-                    """,
-                Sources: """
-                    go mod init example
-                    go mod edit -require mesosmock@v0.0.0 -replace "mesosmock=$sources"
-                    go test -c -vet=off
-                    """),
             NeedsProgramOnPath = true,
             RunFirstTest = "../example.test -test.run Survives",
             RunSteps = "../example.test -test.v -test.run Case",
@@ -99,7 +71,6 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
         new("java", "java", "java/Framework.java", "RecoveryTest.java")
         {
             Install = $"javac -Xlint -Werror -cp {JUnitApi}. *.java",
-            InstallSources = $"javac -cp {JUnitApi}. *.java",
             NeedsProgramOnPath = true,
             RunFirstTest = $"{RunJUnit} RecoveryTest",
             RunSteps = $"{RunJUnit} CaseTest",
@@ -107,18 +78,7 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
         },
     ];
 
-    /// <summary>The folder with <c>bindings</c> and <c>samples</c>.</summary>
-    public string Root { get; init; } = Checkout.Root;
-
-    /// <summary>The command that installs the binding from <c>$sources</c> alone, since a package
-    /// would bring its own mesosmock executable.</summary>
-    public required string InstallSources { get; init; }
-
     public required string Install { get; init; }
-
-    /// <summary>How the first release with bindings installed the package and the sources; null if
-    /// that is unchanged.</summary>
-    public (string Package, string Sources)? InFirstRelease { get; init; }
 
     public bool NeedsProgramOnPath { get; init; }
 
@@ -129,23 +89,6 @@ internal sealed record Binding(string Name, string Language, string Sample, stri
     /// <summary>The command that <c>{sample}</c> stands for in a step of a binding's test
     /// case.</summary>
     public required string RunSample { get; init; }
-
-    /// <summary>A released version of this language binding, with the current mesosmock
-    /// executable.</summary>
-    public Binding ReleasedIn(string folder) => this with
-    {
-        Root = folder,
-        Install = FindOldCommands(folder)?.Sources ?? InstallSources,
-        NeedsProgramOnPath = true,
-    };
-
-    /// <summary>The current package of this language binding, with the tests of an earlier
-    /// release.</summary>
-    public Binding WithTestsOf(string folder) =>
-        this with { Root = folder, Install = FindOldCommands(folder)?.Package ?? Install };
-
-    private (string Package, string Sources)? FindOldCommands(string folder) =>
-        Path.GetFileName(folder) == ReleasedFiles.Fourth ? InFirstRelease : null;
 
     private static string CommandsWith(string words) =>
         Blocks.Single(block => block.Text.Contains(words)).Text;

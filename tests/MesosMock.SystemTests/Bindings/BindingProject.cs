@@ -22,15 +22,14 @@ internal sealed class BindingProject(Binding binding) : IDisposable
 
     public async Task InstallAsync()
     {
-        var sources = Path.Combine(binding.Root, "bindings", binding.Name);
+        var sources = Path.Combine(Checkout.Root, "bindings", binding.Name);
         var program = binding.NeedsProgramOnPath ? $"'{MockProgram.Path}'" : "";
 
-        // Only the system's Python sees the pytest that .ci/install has installed. Older releases
-        // have no Python script for their cases.
+        // Only the system's Python sees the pytest that .ci/install has installed.
         var script = $"""
             sources='{sources}'
             cp "$sources"/tests/*.* "$sources"/../*.sh "$sources"/../*.toml .
-            (shopt -s nullglob; cp "$sources"/../*.py "$sources/{binding.FirstTest}" .)
+            cp "$sources"/../*.py "$sources/{binding.FirstTest}" .
             mkdir bin
             ln -s /usr/bin/python3 $(command -v {Tools}) {program} bin
             PATH=$PWD/bin
@@ -68,7 +67,7 @@ internal sealed class BindingProject(Binding binding) : IDisposable
         BindingCase played, string folder, string script)
     {
         WriteSample(played, folder);
-        var tests = Path.Combine(binding.Root, "bindings", binding.Name, "runners");
+        var tests = Path.Combine(Checkout.Root, "bindings", binding.Name, "runners");
         return RunInTurnAsync(
             $"PATH='{_folder.PathOf("bin")}'\ncp '{tests}'/*.* .\n{script}", folder);
     }
@@ -81,7 +80,7 @@ internal sealed class BindingProject(Binding binding) : IDisposable
 
     private void WriteSample(BindingCase played, string folder)
     {
-        var sample = File.ReadAllText(Path.Combine(binding.Root, "samples", binding.Sample));
+        var sample = File.ReadAllText(Path.Combine(Checkout.Root, "samples", binding.Sample));
         if (played.Bug?[binding.Name] is [var old, var replacement])
         {
             sample = sample.ReplaceOnce(old, replacement);

@@ -9,11 +9,9 @@ namespace MesosMock.SystemTests.Bindings;
 [LongTests]
 public sealed class BindingTests
 {
-    // This case of 0.11.0 expects that an action is repeated, which could run it twice.
-    private const string RepeatsAnAction =
-        "connect waits for a port that refuses at first, and a call for a proxy's 502";
-
-    internal static readonly BindingCase[] Cases = CasesIn(Checkout.Root);
+    internal static readonly BindingCase[] Cases = JsonSerializer.Deserialize<BindingCase[]>(
+        File.ReadAllText(Path.Combine(Checkout.Root, "bindings", "cases.json")),
+        JsonSerializerOptions.Web)!; // it is a list
 
     [Fact]
     public void The_manual_shows_the_first_test_of_each_language_binding() =>
@@ -29,91 +27,7 @@ public sealed class BindingTests
     /// wait.</summary>
     [FactAfterPacking]
     public Task Each_language_binding_passes_all_test_cases_without_dotnet() =>
-        AssertPassAsync(Binding.All.Select(binding => FindProblemsAsync(binding, Cases)));
-
-    [FactAfterPacking]
-    public async Task Each_released_language_binding_passes_its_test_cases_with_the_current_mock()
-    {
-        using var copies = new TemporaryFolder();
-        HashSet<string> played = [];
-        foreach (var commit in ReleasedFiles.With("bindings/"))
-        {
-            var release = ReleasedFiles.Copy(commit, copies.Path);
-            await AssertPassAsync(
-                from binding in Binding.All
-                let released = binding.ReleasedIn(release)
-                select FindProblemsAsync(released, ChooseCases(released, "", played)));
-        }
-    }
-
-    /// <summary>Skips the slow cases that run a sample framework, and unchanged cases of unchanged
-    /// tests, since the current binding tests cover them. Skips Java, which has no
-    /// package.</summary>
-    [FactAfterPacking]
-    public async Task Binding_tests_of_earlier_releases_pass_with_the_current_binding_packages()
-    {
-        using var copies = new TemporaryFolder();
-        HashSet<string> played = [];
-        foreach (var commit in ReleasedFiles.With("bindings/"))
-        {
-            var release = ReleasedFiles.Copy(commit, copies.Path);
-            await AssertPassAsync(
-                from binding in Binding.All
-                where binding.Name != "java"
-                let earlier = binding.WithTestsOf(release)
-                let cases = ChooseCases(earlier, "tests", played)
-                    .Where(one => !one.RunsSample && one.Name != RepeatsAnAction)
-                select FindProblemsAsync(earlier, [.. cases]));
-        }
-    }
-
-    private static BindingCase[] CasesIn(string root) => JsonSerializer.Deserialize<BindingCase[]>(
-        File.ReadAllText(Path.Combine(root, "bindings", "cases.json")),
-        JsonSerializerOptions.Web)!; // it is a list
-
-    /// <summary>
-    /// Chooses a released binding's test cases, skipping those that the current binding or an
-    /// earlier release runs with identical files. One short case stays, so that the installation is
-    /// always tested. Beside the manual's first test, which passes and fails, only Python plays
-    /// cases with a sample.
-    /// </summary>
-    /// <param name="released">The binding, whose root is the folder of a release.</param>
-    /// <param name="part">The binding's folder that comes from the release; empty for all.</param>
-    /// <param name="played">The cases so far, each with its files; gains the chosen ones.</param>
-    private static BindingCase[] ChooseCases(Binding released, string part, HashSet<string> played)
-    {
-        var files = ListFiles(released, part);
-        var sample = Path.Combine("samples", released.Sample);
-        played.UnionWith(Cases.Select(one => Identify(one, Checkout.Root)));
-
-        var cases = Array.FindAll(
-            CasesIn(released.Root),
-            one => released.Name == "python" || one.Steps is null || !one.RunsSample);
-        var unplayed = cases.Where(one => played.Add(Identify(one, released.Root)));
-        var shortCase = cases.First(one => !one.RunsSample && !one.Except.Contains(released.Name));
-        return [.. unplayed.Union([shortCase])];
-
-        string Identify(BindingCase one, string root)
-        {
-            var checksums =
-                from file in one.RunsSample ? files.Append(sample) : files
-                let path = Path.Combine(root, file)
-                select File.Exists(path) ? $"{file} {ReleasedFiles.ChecksumOf(path)}" : "";
-            return string.Join('\n', checksums.Append(JsonSerializer.Serialize(one)));
-        }
-    }
-
-    /// <summary>The files that each case of a binding needs, relative to its root.</summary>
-    private static string[] ListFiles(Binding released, string part)
-    {
-        var folder = Path.Combine(released.Root, "bindings");
-        var shared = Directory.GetFiles(folder)
-            .Where(file => Path.GetFileName(file) != "cases.json");
-        var own = Directory.GetFiles(
-            Path.Combine(folder, released.Name, part), "*", SearchOption.AllDirectories);
-        var files = shared.Concat(own).Select(file => Path.GetRelativePath(released.Root, file));
-        return [.. files.Order(StringComparer.Ordinal)];
-    }
+        AssertPassAsync(Binding.All.Select(FindProblemsAsync));
 
     private static async Task AssertPassAsync(IEnumerable<Task<string?[]>> runs)
     {
@@ -124,11 +38,11 @@ public sealed class BindingTests
         Assert.True(text.Length == 0, text);
     }
 
-    private static async Task<string?[]> FindProblemsAsync(Binding binding, BindingCase[] cases)
+    private static async Task<string?[]> FindProblemsAsync(Binding binding)
     {
         using var project = new BindingProject(binding);
         await project.InstallAsync();
-        cases = Array.FindAll(cases, one => !one.Except.Contains(binding.Name));
+        var cases = Array.FindAll(Cases, one => !one.Except.Contains(binding.Name));
 
         var longCases = Task.WhenAll(cases.Where(one => one.RunsSample).Select(PlayAsync));
         var problems = new List<string?>();

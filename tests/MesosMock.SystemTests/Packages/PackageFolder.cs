@@ -5,9 +5,6 @@ namespace MesosMock.SystemTests.Packages;
 /// <summary>A folder outside the checkout, with packages made from the build output.</summary>
 internal sealed class PackageFolder : IDisposable
 {
-    /// <summary>A unique version, so that no cached package is used instead.</summary>
-    public static readonly string Version = $"0.0.1-test.{Environment.ProcessId}";
-
     private readonly TemporaryFolder _folder = new();
 
     public string Path => _folder.Path;
@@ -24,14 +21,6 @@ internal sealed class PackageFolder : IDisposable
     /// <summary>The configuration that these tests were built in: …/bin/Debug/net10.0.</summary>
     public static string Configuration =>
         new DirectoryInfo(AppContext.BaseDirectory).Parent?.Name ?? "Debug";
-
-    /// <summary>Packs a project below <c>src</c> into the folder.</summary>
-    public Task PackAsync(string project, params string[] options) => RunAsync(
-        "dotnet",
-        [
-            "pack", System.IO.Path.Combine(Checkout.Root, "src", project), "--no-build",
-            "-c", Configuration, "-o", Path, $"-p:PackageVersion={Version}", .. options,
-        ]);
 
     /// <summary>The start settings for a program in the package folder, chosen so that it leaves no
     /// background process.</summary>

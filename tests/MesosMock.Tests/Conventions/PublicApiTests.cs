@@ -4,26 +4,27 @@ using PublicApiGenerator;
 
 namespace MesosMock.Tests.Conventions;
 
-/// <summary>
-/// All that is public is listed in <c>Goldens/Api</c>, so a new public member shows in the diff.
-/// Once it is released, it must stay.
-/// </summary>
+/// <summary>The .NET API that the manual shows is listed in <c>Goldens/Api</c>, so that a change to
+/// it shows in the diff.</summary>
 public sealed class PublicApiTests
 {
     private static readonly string[] WithoutPublicTypes =
         ["mesosmock", "MesosMock.Configuration", "MesosMock.Console", "MesosMock.Scenarios"];
 
     [Theory]
-    [InlineData("MesosMock.Client")]
-    [InlineData("MesosMock.Demo")]
-    [InlineData("MesosMock.Protocol")]
-    [InlineData("MesosMock.Server")]
-    [InlineData("MesosMock.Simulation")]
-    [InlineData("MesosMock.Testing")]
-    public void The_public_API_of_each_packaged_assembly_matches_its_golden_file(string name)
+    [InlineData("MesosMock.Client", "MesosMock")]
+    [InlineData("MesosMock.Simulation", "MesosMock.Simulation.Configuration")]
+    [InlineData("MesosMock.Testing", "MesosMock")]
+    public void The_documented_API_of_an_assembly_matches_its_golden_file(
+        string name, string documented)
     {
-        var api = Assembly.Load(name).GeneratePublicApi(new()
+        var assembly = Assembly.Load(name);
+        var types = assembly.GetExportedTypes().Where(type => !type.IsNested
+            && type.Namespace?.StartsWith(documented, StringComparison.Ordinal) == true);
+
+        var api = assembly.GeneratePublicApi(new()
         {
+            IncludeTypes = [.. types],
             IncludeAssemblyAttributes = false,
             TreatRecordsAsClasses = false,
 

@@ -23,6 +23,13 @@ public sealed partial class TidyTests
         "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/Common/WireText.cs",
     ];
 
+    private static readonly HashSet<string> PublicTypes =
+    [
+        .. from project in (string[])["Client", "Demo", "Protocol", "Server", "Simulation"]
+           from type in System.Reflection.Assembly.Load($"MesosMock.{project}").GetExportedTypes()
+           select $"{type.Namespace}.{type.Name.Split('`')[0]}",
+    ];
+
     [Fact]
     public void No_source_line_is_longer_than_a_hundred_columns() => Refuse(
         file => file.Lines.Index()
@@ -121,14 +128,14 @@ public sealed partial class TidyTests
             ? Matching(file.Code, file, AmbientSource())
             : []);
 
-    /// <summary>A namespace made of the full folder path is the older form. A public type keeps the
-    /// namespace it was released with, wherever its file lies.</summary>
+    /// <summary>A namespace made of the full folder path is the older form. A public type keeps its
+    /// namespace, wherever its file lies.</summary>
     [Fact]
     public void A_namespace_consists_of_the_project_name_and_the_top_level_folder() => Refuse(
         file => file.Namespace is not { } declared
             || declared == file.ExpectedNamespace
             || declared == file.NamespaceOfPath
-            || file.Types.Any(type => ReleasedTypes.Contains(declared, type))
+            || file.Types.Any(type => PublicTypes.Contains($"{declared}.{type}"))
             ? []
             : [$"{file.Path}: {declared}, not {file.ExpectedNamespace}"]);
 

@@ -5,7 +5,7 @@ using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Released;
 
-/// <summary>What this version offers, in the form of the cumulative lists in
+/// <summary>What this version documents, in the form of the lists in
 /// <c>tests/Released/all</c>.</summary>
 internal static class CurrentLists
 {
@@ -17,6 +17,11 @@ internal static class CurrentLists
     public const string LintRules = "lint-rules.txt";
     public const string ReportFields = "report-fields.txt";
     public const string Settings = "settings.txt";
+
+    // The flags of the original Mesosmock.
+    private static readonly string[] OriginalFlags = ["-config", "-logLevel"];
+
+    private static readonly string[] OlderFlags = ["--keep-tasks-running", "--realistic"];
 
     public static IReadOnlyList<string> Names { get; } =
         [ActionLines, Checks, FaultParameters, Flags, Keys, LintRules, ReportFields, Settings];
@@ -35,9 +40,9 @@ internal static class CurrentLists
     };
 
     /// <summary>The id and the profile of each check that <c>grade --list</c> shows.</summary>
-    public static async Task<IEnumerable<string>> ListChecksAsync(params string[] flags)
+    public static async Task<IEnumerable<string>> ListChecksAsync()
     {
-        var answer = await CommandLineHarness.InvokeAsync(["grade", "--list", .. flags]);
+        var answer = await CommandLineHarness.InvokeAsync(["grade", "--list"]);
         return answer.Output.Split('\n').Where(line => line is [not ' ', ..])
             .Select(line => string.Join(' ', WordsOf(line)[..2]));
     }
@@ -62,14 +67,15 @@ internal static class CurrentLists
         return ListFlags("mesosmock", root, [.. root.Options.Where(option => option.Recursive)]);
     }
 
-    /// <summary>The flags, arguments and commands that the parser accepts, including those hidden
-    /// from the help.</summary>
+    /// <summary>The flags, arguments and commands by their current names.</summary>
     private static IEnumerable<string> ListFlags(
         string path, System.CommandLine.Command command, Option[] inherited)
     {
         string[] words =
         [
-            .. command.Options.Union(inherited).SelectMany(SpellingsOf),
+            .. command.Options.Union(inherited)
+                .Where(option => !OlderFlags.Contains(option.Name))
+                .SelectMany(SpellingsOf),
             .. ArgumentsOf(command),
             .. command.Subcommands.Select(child => child.Name),
             .. command.Subcommands.Select(
@@ -86,7 +92,9 @@ internal static class CurrentLists
     private static IEnumerable<string> SpellingsOf(Option option)
     {
         var value = option.HelpName is null ? "" : $" {option.HelpName.ToUpperInvariant()}";
-        return option.Aliases.Append(option.Name).Select(name => name + value);
+        return option.Aliases.Where(alias => alias is ['-', _] || OriginalFlags.Contains(alias))
+            .Append(option.Name)
+            .Select(name => name + value);
     }
 
     private static async Task<IEnumerable<string>> ListReportFieldsAsync()

@@ -93,7 +93,7 @@ public sealed class ReleasedControlApiTests
     }
 
     private static string ReadReleased(string file) =>
-        ReleasedFiles.Read(ReleasedFiles.Cumulative, file);
+        ReleasedFiles.Read(ReleasedFiles.Documented, file);
 
     private static TestCluster CreateTroubledCluster()
     {

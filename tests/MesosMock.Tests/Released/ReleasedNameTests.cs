@@ -32,7 +32,6 @@ public sealed class ReleasedNameTests
     [InlineData(CurrentLists.Flags)]
     [InlineData(CurrentLists.LintRules)]
     [InlineData(CurrentLists.ReportFields)]
-    [InlineData(CurrentLists.Settings)]
     public async Task This_version_has_every_line_of_a_released_list(string list)
     {
         var today = await CurrentLists.ReadAsync(list);
@@ -41,14 +40,29 @@ public sealed class ReleasedNameTests
     }
 
     [Fact]
-    public async Task Every_grade_check_of_earlier_releases_is_still_listed()
+    public async Task Every_released_setting_keeps_its_default_unless_an_upgrade_step_names_it()
+    {
+        var today = (await CurrentLists.ReadAsync(CurrentLists.Settings)).ToArray();
+        var released = ReleasedFiles.LinesOf(CurrentLists.Settings);
+        var changes = File.ReadAllText(Path.Combine(Checkout.Root, "CHANGELOG.md")).Split("\n## ");
+        var steps = changes[1].Split("\n### ")
+            .First(part => part.StartsWith("When you upgrade", StringComparison.Ordinal));
+
+        Assert.Empty(released.Select(KeyOf).Except(today.Select(KeyOf)));
+        Assert.All(
+            released.Except(today).Select(KeyOf),
+            key => Assert.Contains(key.Split('.')[^1], steps));
+
+        static string KeyOf(string line) => line.Split(' ')[0];
+    }
+
+    [Fact]
+    public async Task Every_released_grade_check_is_still_listed()
     {
         var today = await CurrentLists.ListChecksAsync();
-        var renamed = await CurrentLists.ListChecksAsync("--only", "peace");
 
         var released = ReleasedFiles.LinesOf(CurrentLists.Checks);
-        Assert.Equal(["peace"], released.Select(IdOf).Except(today.Select(IdOf)));
-        Assert.Equal(["baseline quick"], renamed);
+        Assert.Empty(released.Select(IdOf).Except(today.Select(IdOf)));
 
         static string IdOf(string line) => line.Split(' ')[0];
     }

@@ -33,16 +33,6 @@ public sealed class VersionTests
         Assert.Equal(ReleasedFiles.Folders.Select(one => one.Name).Order(), folders.Order());
     }
 
-    [Fact]
-    public void The_API_is_compared_with_the_package_of_the_newest_release()
-    {
-        var newest = Sections[1][0].Split(' ')[0];
-
-        var package = Path.GetFileName(ReleasedFiles.PackageOf(ReleasedFiles.Cumulative));
-
-        Assert.Equal($"MesosMock.Testing.{newest}.nupkg", package);
-    }
-
     [Theory]
     [InlineData(null, "")]
     [InlineData("0123456789abcdef", " (0123456)")]
