@@ -290,7 +290,8 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
         failed = failed with
         {
             After = failed.After ?? Start,
-            Started = [.. Frameworks.Select(item => ($"{item.Name} {item.Status}", item.Output))],
+            Started =
+                [.. Frameworks.Select(item => ($"{item.Name} {item.Status}", item.MaskedOutput))],
             Repeat = isRemote
                 ? [command, $"after a new start of the mock with --seed {state.Seed}"]
                 : [command],

@@ -44,6 +44,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         {
             MayHaveGroup = path is not null,
             HandlesSignals = false,
+            OnVerbatimOutput = _output.Append,
             KeepsNoProxy = start.Environment.Any(variable => ProxyVariables.IsNoProxy(variable.Key)
                 && variable.Value != Environment.GetEnvironmentVariable(variable.Key)),
         };
@@ -68,7 +69,14 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         string name, Func<Action<string>, CancellationToken, Task> run, bool isOwn = false)
     {
         Name = name;
-        Process = Start(onOutput => new SchedulerTask(name, run, onOutput, isOwn));
+        var secrets = new Secrets([], []);
+        Process = Start(onOutput => new SchedulerTask(name, run, Log(onOutput), isOwn));
+
+        Action<string, bool> Log(Action<string, bool> onOutput) => (text, isError) =>
+        {
+            onOutput(secrets.MaskOutput(text), isError);
+            _output.Append(text, isError);
+        };
     }
 
     /// <summary>The framework's last 1000 lines of standard output and standard error, oldest
@@ -80,6 +88,18 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
             // The last line of a program may have no line end.
             var lines = IsOutputOpen ? _output.Lines : _output.WrittenAfter(0);
             return [.. lines.TakeLast(LinesMax).Select(line => line.Text)];
+        }
+    }
+
+    /// <summary>The <see cref="Output"/> without secrets, for a report.</summary>
+    internal IReadOnlyList<string> MaskedOutput
+    {
+        get
+        {
+            var secrets = _child?.Secrets ?? new([], []);
+            return Output is [_, ..] lines
+                ? secrets.MaskOutput(string.Join('\n', lines)).Split('\n')
+                : [];
         }
     }
 
@@ -199,7 +219,7 @@ public sealed class RunningFramework : IAsyncDisposable, IFrameworkProcess
         IFrameworkProcess StartOnce(Action<string, bool> onOutput)
         {
             _output.Flush();
-            return start(onOutput + _output.Append);
+            return start(onOutput);
         }
     }
 }

@@ -37,8 +37,14 @@ internal interface IFrameworkProcess : IAsyncDisposable
 internal sealed record ChildOptions
 {
     /// <summary>Receives the process's output in chunks, and whether each chunk is from standard
-    /// error.</summary>
+    /// error. Its secrets are masked.</summary>
     public Action<string, bool>? OnOutput { get; init; }
+
+    /// <summary>Receives the same output with its secrets, for a test that parses it.</summary>
+    public Action<string, bool>? OnVerbatimOutput { get; init; }
+
+    /// <summary>Secrets beyond those in the program's own arguments and variables.</summary>
+    public Secrets? Secrets { get; init; }
 
     /// <summary>Whether the child may get its own process group. False acts as on macOS, which has
     /// no <c>setsid</c> and no <c>/proc</c>.</summary>
@@ -60,6 +66,10 @@ internal sealed record ChildOptions
 /// <summary>A program of the user, with all processes that it starts.</summary>
 internal sealed partial class ChildProcess : IFrameworkProcess
 {
+    /// <summary>A variable with this prefix has the value for <c>--env NAME</c>. So a binding puts
+    /// no value on a command line, and a variable such as PATH does not change the mock.</summary>
+    public const string PassedPrefix = "MESOSMOCK_ENV_";
+
     private const int SignalNone = 0;
     private const int SignalKill = 9;
     private const int SignalTerminate = 15;
@@ -92,7 +102,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private readonly JobObject? _job;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
-    private readonly Action<string, bool>? _onOutput;
+    private readonly ChildOptions _options;
     private readonly PosixSignalRegistration[] _signals = [];
 
     // Guards disposal, since a signal's handler may still run after it was unregistered.
@@ -113,7 +123,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         ProcessStartInfo start, FrameworkSettings settings, TimeProvider time, ChildOptions options)
     {
         _time = time;
-        _onOutput = options.OnOutput;
+        _options = options;
         _hasProc = OperatingSystem.IsLinux() && options.MayHaveGroup;
         _hasGroup = options.MayHaveGroup && SetsidPath is not null;
         _sharesWatchdog = options.SharedWatchdog is not null;
@@ -131,6 +141,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         start.RedirectStandardError = true;
 
         AddVariables(start, settings, options);
+        Secrets = FindSecrets(start, options);
         try
         {
             // The watchdog starts first, so that the program never runs for long without it.
@@ -152,7 +163,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         catch (Win32Exception error)
         {
             // The report shows the error as the program's output.
-            _onOutput?.Invoke($"{error.Message}\n", true);
+            Tell(error.Message);
             StartError = error;
             EndGuard();
         }
@@ -167,6 +178,8 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             start.ArgumentList.Remove(program);
         }
     }
+
+    public Secrets Secrets { get; }
 
     /// <summary>Why the program could not be started; null if it was.</summary>
     public Win32Exception? StartError { get; }
@@ -315,6 +328,14 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         // Python would buffer its output, since it goes to a pipe.
         start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
         Watchdog.Mark(start);
+        foreach (var name in start.Environment.Keys.ToArray())
+        {
+            if (name.StartsWith(PassedPrefix, StringComparison.Ordinal))
+            {
+                start.Environment.Remove(name);
+            }
+        }
+
         var exemptions = options.KeepsNoProxy
             ? []
             : ProxyVariables.Exempt(ProxyVariables.ReaderOf(start), settings.Hosts);
@@ -324,14 +345,33 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
     }
 
+    private static Secrets FindSecrets(ProcessStartInfo start, ChildOptions options)
+    {
+        var variables =
+            start.Environment.Select(one => KeyValuePair.Create(one.Key, $"{one.Value}"));
+        var secrets = new Secrets(variables, [start.Arguments, .. start.ArgumentList]);
+        if (options.Secrets is { } more)
+        {
+            secrets.Include(more);
+        }
+
+        return secrets;
+    }
+
     private void WarnOfOrphans(Process process)
     {
         var isRefused = OperatingSystem.IsWindows() && _job is null && !process.HasExited;
         if (isRefused || (_hasProc && !_hasGroup))
         {
             var cause = isRefused ? "Windows has refused a job object" : "install setsid";
-            _onOutput?.Invoke($"mesosmock: this program's orphans may outlive it; {cause}\n", true);
+            Tell($"mesosmock: this program's orphans may outlive it; {cause}");
         }
+    }
+
+    private void Tell(string line)
+    {
+        _options.OnVerbatimOutput?.Invoke($"{line}\n", true);
+        _options.OnOutput?.Invoke(Secrets.MaskOutput($"{line}\n"), true);
     }
 
     private void EndGuard()
@@ -493,6 +533,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private async Task ReadAsync(StreamReader reader, bool isError)
     {
         var buffer = new char[4096];
+
+        // The end of the output so far, if a secret may begin there.
+        var held = "";
         while (true)
         {
             var count = await reader.ReadAsync(buffer).ConfigureAwait(false);
@@ -501,10 +544,27 @@ internal sealed partial class ChildProcess : IFrameworkProcess
                 // The Process class does not close a pipe that was read, and a probe opens two
                 // pipes in each run.
                 reader.Dispose();
+                Pass(held);
                 return;
             }
 
-            _onOutput?.Invoke(new string(buffer, 0, count), isError);
+            var piece = new string(buffer, 0, count);
+            _options.OnVerbatimOutput?.Invoke(piece, isError);
+            var text = held + piece;
+
+            // A full buffer may end inside a URL or a named value, and the rest comes at once.
+            var lines = count == buffer.Length ? text.LastIndexOf('\n') + 1 : 0;
+            var complete = Secrets.CountComplete(lines > 0 ? text[..lines] : text);
+            held = text[complete..];
+            Pass(text[..complete]);
+        }
+
+        void Pass(string text)
+        {
+            if (text is not "")
+            {
+                _options.OnOutput?.Invoke(Secrets.MaskOutput(text), isError);
+            }
         }
     }
 }

@@ -60,6 +60,8 @@ internal sealed record FrameworkPlan
 
     public bool MentionsZooKeeper => Mentions(ZooKeeperPlaceholder);
 
+    public Secrets FindSecrets() => new(Variables, [.. Command ?? [], .. Flags.ToWords()]);
+
     /// <summary>Whether the framework or one of the shell commands gets a placeholder.</summary>
     public bool Mentions(string placeholder) =>
         Passes(placeholder) || Flags.ToWords().Any(word => Placeholders.IsIn(word, placeholder));

@@ -1,14 +1,23 @@
+using System.Collections;
+using System.Text;
 using System.Text.RegularExpressions;
 
 namespace MesosMock.Scenarios.Supervision;
 
-/// <summary>Decides what is printed of the framework's variables and arguments.</summary>
-internal static partial class Secrets
+/// <summary>Decides what is printed of the framework's variables, commands and output. A value is a
+/// secret by its name or its place, and is then masked wherever else it appears.</summary>
+internal sealed partial class Secrets
 {
     public const string Mask = "***";
 
     public const string Warning =
         $"Paths, and arguments without {Mask}, are printed whole; check for secrets.";
+
+    // A shorter value is part of too many texts to be searched for.
+    private const int SearchedLengthMin = 4;
+
+    // A shorter value counts only as a word of its own.
+    private const int InWordLengthMin = 6;
 
     private const string Placeholder =
         @"\{(url|address|port|free_port|state_dir|masters|zk|(ca|cert|key)_file)\}";
@@ -29,70 +38,270 @@ internal static partial class Secrets
     private const string Address = $"((zk|file|hdfs)://({Host}(,{Host})*)?{Folders}?"
         + $"|{Port}|({Scheme})?{Endpoint}{Folders}?|{Scheme}{Host}/?)";
 
-    /// <summary>A variable's value is printed only if it is a number, a path, a placeholder or an
-    /// address without credentials, and the variable is not named like a secret.</summary>
-    public static bool IsPrinted(string name, string value) =>
-        Setting().IsMatch(value) && !IsNamedSecret(name, value);
+    private const string Quoted = """(\\?"(?<value>[^"\n]*?)\\?"|'(?<value>[^'\n]*)')""";
+    private const string Unquoted = """(?<value>\S*[^\s'";])""";
+    private const string Name = @"(?<![\w.-])(?<name>(?>[\w.-]+))";
+    private const string AuthenticationScheme = "((?i:bearer|basic|token)[ =])?";
 
-    /// <summary>Masks the values of arguments that are named like a secret, and the passwords of
-    /// URLs.</summary>
-    public static MaskedCommand MaskIn(IEnumerable<string> command)
+    // The name of each secret, by its value.
+    private readonly Dictionary<string, string> _known = [];
+
+    /// <summary>Collects the secrets of this process's environment and of a framework.</summary>
+    /// <param name="variables">Further variables.</param>
+    /// <param name="words">The arguments of commands.</param>
+    public Secrets(IEnumerable<KeyValuePair<string, string>> variables, IEnumerable<string> words)
     {
-        List<string> words = [];
-        List<(string, string)> found = [];
-        var previous = "";
-        foreach (var word in command)
+        var own = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
+            .Select(entry => KeyValuePair.Create($"{entry.Key}", $"{entry.Value}"));
+        foreach (var (name, value) in variables.Concat(own))
         {
-            var isValue = OptionName().IsMatch(previous) && word is not ['-', '-', ..];
-            var isSecret = isValue && IsNamedSecret(previous, word);
-            words.Add(isSecret ? Hide(previous, word) : MaskInside(MaskUrl(word)));
-            previous = word;
-        }
-
-        return new(words, found);
-
-        string MaskInside(string word)
-        {
-            foreach (Match name in AssignedName().Matches(BeforeSpace(word)))
+            // PWD and SSH_AUTH_SOCK are named like secrets.
+            var isPath = Path.IsPathRooted(value) && (Path.Exists(value) || name is "OLDPWD");
+            if (IsNamedSecret(name, value) && !isPath)
             {
-                var start = name.Index + name.Length + 1;
-                if (IsNamedSecret(name.Value, word[start..]))
-                {
-                    return word[..start] + Hide(name.Value, word[start..]);
-                }
+                Learn(name, value.Trim());
             }
 
-            return word;
+            Learn(value, FindByPlace(value).Select(part => part with { Name = name }));
         }
 
-        string MaskUrl(string word)
+        var previous = "";
+        foreach (var word in words)
         {
-            var head = BeforeSpace(word);
-            var user = UrlUser().Match(head);
-            var start = user.Index + user.Length + 1;
-            var end = head.LastIndexOf('@');
-            return user.Success && end > start
-                ? word[..start] + Hide(user.Value, word[start..end]) + word[end..]
-                : word;
-        }
-
-        string Hide(string name, string value)
-        {
-            found.Add((name, value));
-            return Mask;
+            Learn(word, FindInArgument(previous, word));
+            previous = word;
         }
     }
 
-    /// <summary>The text after a space may be a script, in which nothing tells where a value ends.
+    /// <summary>A variable's value is printed only if it is a number, a path, a placeholder or an
+    /// address without credentials, and the variable is not named like a secret.</summary>
+    public static bool IsPrinted(string name, string value) =>
+        Setting().IsMatch(value) && !IsNamedSecret(name, value)
+        && !new Secrets([], []).FindKnown(value).Any();
+
+    /// <summary>Masks a command that has no variables of its own.</summary>
+    public static MaskedCommand MaskIn(IReadOnlyList<string> command) =>
+        new Secrets([], command).MaskCommand(command);
+
+    /// <summary>Also masks the secrets that another object knows.</summary>
+    public void Include(Secrets other)
+    {
+        foreach (var (value, name) in other._known)
+        {
+            _known.TryAdd(value, name);
+        }
+    }
+
+    public MaskedCommand MaskCommand(IEnumerable<string> command)
+    {
+        List<string> words = [];
+        List<(string, string)> hidden = [];
+        var previous = "";
+        foreach (var word in command)
+        {
+            Part[] parts = [.. FindInArgument(previous, word), .. FindKnown(word)];
+            if (parts is [] && word.EndsWith(Mask, StringComparison.Ordinal) && !word.Contains(' '))
+            {
+                // An earlier run has masked a variable's value here.
+                hidden.Add((word == Mask ? $"the argument after {previous}" : word, Mask));
+            }
+
+            var merged = Merge(parts);
+            hidden.AddRange(merged.Select(part => (part.Name, word[part.Start..part.End])));
+            words.Add(Replace(word, merged));
+            previous = word;
+        }
+
+        return new(words, hidden);
+    }
+
+    public FrameworkFlags MaskFlags(FrameworkFlags flags)
+    {
+        return flags with
+        {
+            Work = MaskLine("--work", flags.Work),
+            Reset = MaskLine("--reset", flags.Reset),
+            Probe = MaskLine("--probe", flags.Probe),
+        };
+
+        string? MaskLine(string option, string? line) =>
+            line is null ? null : MaskCommand([option, line]).Words[1];
+    }
+
+    /// <summary>Logs have many harmless names such as <c>key</c>, so fewer names count here.
     /// </summary>
-    private static string BeforeSpace(string word) =>
-        string.Concat(word.TakeWhile(character => !char.IsWhiteSpace(character)));
+    public string MaskOutput(string text)
+    {
+        var named = PasswordWord().IsMatch(text)
+            ? FindNamed(text).Where(part => PasswordWord().IsMatch(part.Name))
+            : [];
+        return Replace(text, Merge([.. FindKnown(text), .. FindUrlUsers(text), .. named]));
+    }
+
+    /// <summary>How much of some output can be masked without the output that follows it.</summary>
+    public int CountComplete(string text)
+    {
+        var complete = text.Length;
+        foreach (var value in _known.Keys)
+        {
+            var first = Math.Max(0, text.Length - value.Length + 1);
+            for (var start = first; start < complete; start++)
+            {
+                if (value.AsSpan().StartsWith(text.AsSpan(start)))
+                {
+                    complete = start;
+                }
+            }
+        }
+
+        // The end of one secret may be the start of another.
+        var cut = Merge(FindKnown(text)).Find(part => part.Start < complete && complete < part.End);
+        return cut?.Start ?? complete;
+    }
+
+    private static IEnumerable<Part> FindInArgument(string previous, string word)
+    {
+        if (previous is "--work" or "--reset" or "--probe")
+        {
+            return FindByPlace(word);
+        }
+
+        var isValue = OptionName().IsMatch(previous) && word is not ['-', '-', ..];
+        var isLogin = previous is "-u" or "--user" or "--proxy-user" && IsLogin(word);
+        if (isLogin || (isValue && IsNamedSecret(previous, word)))
+        {
+            return [new(previous, 0, word.Length)];
+        }
+
+        // In --password=a b, the value ends where the argument does.
+        var urls = FindUrlUsers(word).ToList();
+        var head = string.Concat(word.TakeWhile(character => !char.IsWhiteSpace(character)));
+        var toEnd =
+            from Match name in AssignedName().Matches(head)
+            let start = name.Index + name.Length + 1
+            where IsNamedSecret(name.Value, word[start..]) && !Reference().IsMatch(word[start..])
+                && !urls.Exists(url => url.Start < start && start <= url.End)
+            select new Part(name.Value, start, word.Length);
+        return toEnd.Concat(FindByPlace(word));
+    }
+
+    /// <summary>Finds secrets in a script, a connection string, a URL, JSON or a header.</summary>
+    private static IEnumerable<Part> FindByPlace(string text)
+    {
+        var urls = FindUrlUsers(text).ToList();
+        var named = FindNamed(text)
+            .Where(part => !urls.Exists(url => url.Start < part.Start && part.Start <= url.End));
+        var logins = UserOption().Matches(text)
+            .Where(match => IsLogin(match.Groups["value"].Value))
+            .Select(PartOf);
+        return urls.Concat(named).Concat(logins);
+    }
+
+    private static IEnumerable<Part> FindUrlUsers(string text) =>
+        text.Contains("://", StringComparison.Ordinal)
+            ? UrlUser().Matches(text)
+                .Where(match => !Reference().IsMatch(PasswordOf(match.Groups["value"].Value)))
+                .Select(PartOf)
+            : [];
+
+    private static IEnumerable<Part> FindNamed(string text) =>
+        from Match match in NamedValue().Matches(text)
+        let value = match.Groups["value"].Value
+        where IsNamedSecret(match.Groups["name"].Value, value) && !Reference().IsMatch(value)
+        select PartOf(match);
+
+    private static Part PartOf(Match match)
+    {
+        var value = match.Groups["value"];
+        return new(match.Groups["name"].Value, value.Index, value.Index + value.Length);
+    }
+
+    private static bool IsLogin(string text) =>
+        Login().IsMatch(text) && !Reference().IsMatch(PasswordOf(text));
+
+    /// <summary>The part after the user; all of it if there is no colon, as for a token.</summary>
+    private static string PasswordOf(string login) => login.TrimEnd(':').Split(':', 2)[^1];
+
+    private static List<Part> Merge(IEnumerable<Part> parts)
+    {
+        List<Part> merged = [];
+        foreach (var part in parts.OrderBy(part => part.Start))
+        {
+            if (merged is [.., var last] && part.Start <= last.End)
+            {
+                merged[^1] = last with { End = Math.Max(last.End, part.End) };
+            }
+            else
+            {
+                merged.Add(part);
+            }
+        }
+
+        return merged;
+    }
+
+    private static string Replace(string text, List<Part> merged)
+    {
+        var masked = new StringBuilder();
+        var next = 0;
+        foreach (var part in merged)
+        {
+            masked.Append(text, next, part.Start - next).Append(Mask);
+            next = part.End;
+        }
+
+        return masked.Append(text, next, text.Length - next).ToString();
+    }
 
     private static bool IsNamedSecret(string name, string value)
     {
         var words = CamelCaseBreak().Replace(name, "_");
         return SecretWord().IsMatch(words) && !FileName().IsMatch(name)
             && !NoSecret().IsMatch(value);
+    }
+
+    private void Learn(string text, IEnumerable<Part> parts)
+    {
+        foreach (var part in parts)
+        {
+            // The part may reach beyond the secret, since nothing tells where that ends.
+            var value = text[part.Start..part.End];
+            Learn(part.Name, value);
+            Learn(part.Name, value.Split(' ', ';', '&')[0]);
+        }
+    }
+
+    private void Learn(string name, string value)
+    {
+        var password = Login().IsMatch(value) ? PasswordOf(value) : value;
+        foreach (var secret in (string[])[value, password])
+        {
+            if (secret.Length >= SearchedLengthMin && !NoSecret().IsMatch(secret))
+            {
+                _known.TryAdd(secret, name);
+            }
+        }
+    }
+
+    private IEnumerable<Part> FindKnown(string text)
+    {
+        foreach (var (value, name) in _known)
+        {
+            var start = text.IndexOf(value, StringComparison.Ordinal);
+            while (start >= 0)
+            {
+                var end = start + value.Length;
+                if (value.Length >= InWordLengthMin || !(IsInWord(start - 1) || IsInWord(end)))
+                {
+                    yield return new(name, start, end);
+                }
+
+                start = text.IndexOf(value, end, StringComparison.Ordinal);
+            }
+        }
+
+        bool IsInWord(int index) => index >= 0 && index < text.Length
+            && (char.IsLetterOrDigit(text[index]) || text[index] == '_');
     }
 
     // Each address is matched once, so a long list takes linear time.
@@ -102,7 +311,7 @@ internal static partial class Secrets
     private static partial Regex Setting();
 
     // Matches nothing, a switch, or a value that the mock supplies.
-    [GeneratedRegex($@"^(true|false|{Placeholder}{Folders}?)?\z")]
+    [GeneratedRegex($@"^((?i:true|false)|{Placeholder}{Folders}?)?\z")]
     private static partial Regex NoSecret();
 
     [GeneratedRegex("(?<=[a-z])(?=[A-Z])")]
@@ -124,8 +333,48 @@ internal static partial class Secrets
     [GeneratedRegex(@"(?<![\w.-])[\w.-]+(?==)")]
     private static partial Regex AssignedName();
 
-    [GeneratedRegex(@"\b\w+://[^:/@]*(?=:)")]
+    [GeneratedRegex(
+        "pass(word|wd|phrase)|secret|token|authorization|api[_-]?key",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex PasswordWord();
+
+    // Matches a shell's $NAME, ${name} or $(command), which only stands for a secret.
+    [GeneratedRegex("""^["']?\$([A-Z_][A-Z0-9_]*(?![^\s"';&])|[{(])""")]
+    private static partial Regex Reference();
+
+    // Looks ahead for the value, which may itself have a name and a value. The forms are those of a
+    // connection string, an assignment, an option, JSON and a header.
+    [GeneratedRegex(
+        $$"""
+        (?<=;\s{0,8}){{Name}}(?=[ ]*=[ ]*({{Quoted}}|(?<value>[^;\n]+)))
+        |{{Name}}(?==({{Quoted}}|{{Unquoted}}))
+        |(?<!\S)(?=-(?!-no-)){{Name}}(?=[ ]+(?!--)({{Quoted}}|{{Unquoted}}))
+        |(?<=["']){{Name}}(?=\\?["']:[ ]*{{Quoted}})
+        |(?<=^|["']){{Name}}(?=:[ ]+{{AuthenticationScheme}}(?<value>[^"'\n]+))
+        """,
+        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex NamedValue();
+
+    [GeneratedRegex(
+        $@"(?<!\S)(?<name>-u|--(proxy-)?user)[ =]*({Quoted}|{Unquoted})",
+        RegexOptions.ExplicitCapture)]
+    private static partial Regex UserOption();
+
+    // Matches user:password, but not a URL, a path of Windows, the ids 0:0 or a port's placeholder.
+    [GeneratedRegex($@"^(?![0-9]+:[0-9]+\z)[^\s:/$]+:(?!//|\\|{Placeholder})")]
+    private static partial Regex Login();
+
+    // A password may have a slash or an @. A port before a path is no password.
+    [GeneratedRegex(
+        """
+        \b(?<name>\w+://)
+        (?<value>[^\s:/@"]*:(?!([0-9]{1,5}|\{\w+\})[/,?'])[^\s"]*|[^\s:/@?\#"']+)(?=@)
+        """,
+        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex UrlUser();
+
+    /// <summary>The place of a secret in a text, and what may be printed to name it.</summary>
+    private sealed record Part(string Name, int Start, int End);
 }
 
 /// <summary>A command that may be printed.</summary>

@@ -5,9 +5,10 @@ namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Runs the commands of <c>--work</c>, <c>--reset</c> and <c>--probe</c>.</summary>
 /// <param name="settings">Provides the commands' placeholders and environment variables.</param>
+/// <param name="secrets">The framework's secrets, which a command may print, too.</param>
 /// <param name="time">Real time.</param>
-internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvider time)
-    : IAsyncDisposable
+internal sealed class ShellCommands(
+    Func<FrameworkSettings> settings, Secrets secrets, TimeProvider time) : IAsyncDisposable
 {
     // The exit codes of sh for a file that is not executable or not found, and the equivalent of
     // cmd.exe.
@@ -98,7 +99,12 @@ internal sealed class ShellCommands(Func<FrameworkSettings> settings, TimeProvid
     {
         var values = settings();
         var start = ProgramStart.OfShell(line, values.FillWithAddress);
-        var options = new ChildOptions { OnOutput = output.Append, SharedWatchdog = watchdog };
+        var options = new ChildOptions
+        {
+            OnOutput = output.Append,
+            Secrets = secrets,
+            SharedWatchdog = watchdog,
+        };
         return new ChildProcess(start, values, time, options);
     }
 }

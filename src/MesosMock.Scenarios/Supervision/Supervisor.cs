@@ -46,7 +46,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     {
         _plan = plan;
         _time = time;
-        _shell = new ShellCommands(CreateSettings, time);
+        _shell = new ShellCommands(CreateSettings, plan.FindSecrets(), time);
         _freePort = plan.Command is null && plan.Flags.IsEmpty ? null : FreePorts.Take();
 
         var probe = plan.RunProbe;
@@ -64,6 +64,9 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     }
 
     public FrameworkFlags Flags => _plan.Flags;
+
+    /// <summary>The flags that snapshots and exports get.</summary>
+    FrameworkFlags ISchedulerHost.Flags => field ??= _plan.FindSecrets().MaskFlags(Flags);
 
     public bool HasWork => _plan.Work is not null || Flags.Work is not null;
 
@@ -382,7 +385,12 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
         settings = settings with { More = [.. more] };
         onOutput += (text, _) => plan.OnOutput?.Invoke(text);
         var keepsNoProxy = plan.Variables.Any(variable => ProxyVariables.IsNoProxy(variable.Key));
-        var options = new ChildOptions { OnOutput = onOutput, KeepsNoProxy = keepsNoProxy };
+        var options = new ChildOptions
+        {
+            OnOutput = onOutput,
+            Secrets = plan.FindSecrets(),
+            KeepsNoProxy = keepsNoProxy,
+        };
         var child = new ChildProcess(start, settings, _time, options);
         if (StartWatch is { } watch && ReferenceEquals(plan, _plan))
         {

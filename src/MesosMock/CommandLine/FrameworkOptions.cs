@@ -73,8 +73,12 @@ internal sealed class FrameworkOptions
         IEnumerable<string> start, ParseResult line, string[]? framework)
     {
         var options = PrintedOptions.Of(line, _zk.GivenIn(line), framework);
-        string[] end = framework is null ? [] : ["--", .. Secrets.MaskIn(framework).Words];
-        return new([.. start, .. options.Words, .. end], options.Notes);
+        var secrets = PrintedOptions.SecretsOf(line, framework);
+        var own = secrets.MaskCommand(start);
+        string[] end = framework is null ? [] : ["--", .. secrets.MaskCommand(framework).Words];
+        return new(
+            [.. own.Words, .. options.Words, .. end],
+            [.. PrintedOptions.AskFor(own.Hidden), .. options.Notes]);
     }
 
     /// <summary>The problems that keep a mock and its framework from starting.</summary>
@@ -105,8 +109,5 @@ internal sealed class FrameworkOptions
     }
 
     private FrameworkPlan PlanOf(ParseResult line, string[]? framework) =>
-        HostedCluster.PlanOf(framework, _supervisor.Read(line)) with
-        {
-            Variables = _supervisor.VariablesOf(line),
-        };
+        HostedCluster.PlanOf(framework, _supervisor.Read(line), _supervisor.VariablesOf(line));
 }

@@ -17,6 +17,17 @@ internal sealed record FrameworkVariable(string Name, string? Value)
         return new(Name: parts[0], Value: parts.ElementAtOrDefault(1));
     }
 
+    /// <summary>An argument of <c>--env</c> may also have its value in a variable, see
+    /// <see cref="ChildProcess.PassedPrefix"/>.</summary>
+    public static FrameworkVariable Parse(string option, string text)
+    {
+        var variable = Parse(text);
+        var passed = option == SupervisorOptions.VariablesName
+            ? Environment.GetEnvironmentVariable(ChildProcess.PassedPrefix + variable.Name)
+            : null;
+        return variable with { Value = variable.Value ?? passed };
+    }
+
     /// <returns>Null if no value is given, and this process has no such variable.</returns>
     public string? FindValue() => Value ?? Environment.GetEnvironmentVariable(Name);
 

@@ -6,7 +6,7 @@ namespace MesosMock.CommandLine;
 /// <summary>What becomes of an option when a run is repeated as a scenario.</summary>
 internal enum OptionUse
 {
-    /// <summary>The printed command has it as it was given.</summary>
+    /// <summary>The printed command has it as it was given, without secrets.</summary>
     Printed,
 
     /// <summary>The printed command has its variables, without values that may be secrets.
@@ -65,14 +65,12 @@ internal static class PrintedOptions
     public static RerunOptions Of(
         ParseResult line, string? zooKeeper, IReadOnlyList<string>? framework)
     {
+        var secrets = SecretsOf(line, framework);
+        List<(string Name, string Value)> hidden = [];
         RerunOptions[] parts =
             [.. Table.SelectMany(row => row.Names.Select(name => Print(row.Use, name)))];
         List<string> notes = [.. parts.SelectMany(part => part.Notes)];
-        var masked = Secrets.MaskIn(framework ?? []).Hidden.Select(one => one.Name).ToList();
-        if (masked.Count > 0)
-        {
-            notes.Add($"Replace {Secrets.Mask} with the secret of {string.Join(", ", masked)}.");
-        }
+        notes.AddRange(AskFor([.. hidden, .. secrets.MaskCommand(framework ?? []).Hidden]));
 
         // A reader who sees one secret withheld would assume that all are.
         if (notes.Count > 0)
@@ -86,11 +84,39 @@ internal static class PrintedOptions
         {
             (OptionUse.ZooKeeper, _) when zooKeeper is not null => OfZooKeeper(name, zooKeeper),
             (OptionUse.Printed, Option<bool> flag) when line.GetValue(flag) => new([name], []),
-            (OptionUse.Printed, Option<string?> text) => new([name, $"{line.GetValue(text)}"], []),
+            (OptionUse.Printed, Option<string?> text) => OfText(name, $"{line.GetValue(text)}"),
             (OptionUse.Variables, Option<string[]> list) =>
                 OfVariables(name, line.GetValue(list) ?? []),
             _ => new([], []),
         };
+
+        RerunOptions OfText(string name, string text)
+        {
+            var masked = secrets.MaskCommand([name, text]);
+            hidden.AddRange(masked.Hidden);
+            return new(masked.Words, []);
+        }
+    }
+
+    /// <summary>The secrets of a whole command line.</summary>
+    public static Secrets SecretsOf(ParseResult line, IReadOnlyList<string>? framework)
+    {
+        var variables =
+            from row in Table
+            where row.Use == OptionUse.Variables
+            from name in row.Names
+            let option = FindGiven(line, name) as Option<string[]>
+            where option is not null
+            from text in line.GetValue(option) ?? []
+            select FrameworkVariable.Parse(name, text).Resolve();
+        return new(variables, [.. line.Tokens.Select(token => token.Value), .. framework ?? []]);
+    }
+
+    /// <summary>The note on the masks of a command; none if it has no mask.</summary>
+    public static string[] AskFor(IReadOnlyList<(string Name, string Value)> hidden)
+    {
+        var names = string.Join(", ", hidden.Select(secret => secret.Name));
+        return hidden is [] ? [] : [$"Replace {Secrets.Mask} with the secret of {names}."];
     }
 
     /// <summary>Also names the options that a scenario lacks. Users commit an export, so it warns
@@ -124,7 +150,7 @@ internal static class PrintedOptions
 
     private static RerunOptions OfVariables(string name, string[] arguments)
     {
-        var variables = Array.ConvertAll(arguments, FrameworkVariable.Parse);
+        var variables = Array.ConvertAll(arguments, text => FrameworkVariable.Parse(name, text));
         string[] words = [.. variables.SelectMany(variable => new[] { name, variable.Shown })];
         string[] hidden = [.. variables.Where(one => one.IsHidden).Select(one => one.Name)];
         var note = $"First export {string.Join(", ", hidden)}: a value of {name} may be a secret.";

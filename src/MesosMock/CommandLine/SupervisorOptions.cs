@@ -5,6 +5,8 @@ namespace MesosMock.CommandLine;
 /// <summary>The options of every command that can start a framework.</summary>
 internal sealed class SupervisorOptions
 {
+    public const string VariablesName = "--env";
+
     private readonly Option<string?> _work = TextOptions.Create(
         "--work", "CMD", "Shell command that gives work to a framework that works on demand.");
 
@@ -23,7 +25,7 @@ internal sealed class SupervisorOptions
     private readonly Option<string?> _folder =
         TextOptions.Create("--cwd", "DIR", "Folder in which the framework's command starts.");
 
-    private readonly Option<string[]> _variables = new("--env")
+    private readonly Option<string[]> _variables = new(VariablesName)
     {
         Description = "Set a variable for the framework's command. NAME alone passes yours on. "
             + "Repeat it for more.",
@@ -58,6 +60,14 @@ internal sealed class SupervisorOptions
             if (command is "" || (option == _probe && command?.Trim() is ""))
             {
                 yield return $"{option.Name}: is empty";
+            }
+
+            // With the mask for a password, a correct framework would fail.
+            var masked = Secrets.MaskIn([option.Name, command ?? ""]).Hidden;
+            foreach (var (name, _) in masked.Where(secret => secret.Value == Secrets.Mask))
+            {
+                yield return SafeText.Of(
+                    $"{option.Name}: replace {Secrets.Mask} with the secret of {name}");
             }
         }
 
@@ -94,6 +104,6 @@ internal sealed class SupervisorOptions
         }
     }
 
-    private FrameworkVariable[] Parse(ParseResult line) =>
-        [.. (line.GetValue(_variables) ?? []).Select(FrameworkVariable.Parse)];
+    private FrameworkVariable[] Parse(ParseResult line) => Array.ConvertAll(
+        line.GetValue(_variables) ?? [], text => FrameworkVariable.Parse(VariablesName, text));
 }

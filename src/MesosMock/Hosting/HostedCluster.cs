@@ -66,10 +66,16 @@ internal sealed partial class HostedCluster : IAsyncDisposable
 
     /// <param name="command">The words after <c>--</c>; null for none.</param>
     /// <param name="flags">How the framework is run.</param>
-    public static FrameworkPlan PlanOf(IReadOnlyList<string>? command, FrameworkFlags flags)
+    /// <param name="variables">The values of <c>--env</c>; null for none.</param>
+    public static FrameworkPlan PlanOf(
+        IReadOnlyList<string>? command,
+        FrameworkFlags flags,
+        IReadOnlyList<KeyValuePair<string, string>>? variables = null)
     {
-        var line = Shell.Current.Join(Secrets.MaskIn(command ?? []).Words);
-        return new() { Command = command, CommandLine = line, Flags = flags };
+        var plan =
+            new FrameworkPlan { Command = command, Flags = flags, Variables = variables ?? [] };
+        var masked = plan.FindSecrets().MaskCommand(command ?? []);
+        return plan with { CommandLine = Shell.Current.Join(masked.Words) };
     }
 
     /// <param name="options">The server.</param>
@@ -84,9 +90,9 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         CancellationToken cancellationToken)
     {
         var request = new FreshClusterRequest();
-        var plan = PlanOf(settings.Framework, settings.FrameworkFlags) with
+        var variables = settings.FrameworkVariables;
+        var plan = PlanOf(settings.Framework, settings.FrameworkFlags, variables) with
         {
-            Variables = settings.FrameworkVariables,
             CommandTimeMax = FrameworkPlan.CommandTimeUsual,
             ClusterHost = request,
             OnStartTrouble = new FrameworkLog(loggers.CreateLogger("MesosMock")).Write,

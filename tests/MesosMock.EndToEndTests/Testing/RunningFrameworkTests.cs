@@ -65,6 +65,26 @@ public sealed class RunningFrameworkTests : IDisposable
         Assert.Equal("was stopped by the test", framework.Status);
     }
 
+    [LinuxFact(Linux.Processes)]
+    public async Task A_report_masks_a_secret_that_the_test_still_reads_in_the_output()
+    {
+        await using var cluster = await StartAsync();
+        var start = new ProcessStartInfo("sh", ["-c", "echo got $DB_PASSWORD; exit 7"])
+        {
+            Environment = { ["DB_PASSWORD"] = "hunter2" },
+        };
+        var framework = cluster.StartFramework(start);
+        await Patience.UntilAsync(
+            () => Task.FromResult(framework.Process.View.ExitCode is null ? "the exit" : null));
+
+        var error = await Assert.ThrowsAnyAsync<Exception>(
+            () => cluster.ExpectCallAsync("SUBSCRIBE", within: TimeSpan.FromMilliseconds(1)));
+
+        Assert.Contains("got ***", error.Message);
+        Assert.DoesNotContain("hunter2", error.Message);
+        Assert.Equal(["got hunter2"], framework.Output);
+    }
+
     [Fact]
     public async Task StartFramework_reports_the_path_of_a_program_that_does_not_exist()
     {

@@ -97,7 +97,8 @@ public sealed class FrameworkVariableTests
 
     [Theory]
     [InlineData("--password=***", "--password")]
-    [InlineData("zk://me:***@host/a", "zk://me")]
+    [InlineData("zk://***@host/a", "zk://")]
+    [InlineData("***", "the argument after dotnet")]
     public async Task A_pasted_command_that_still_has_a_mask_is_refused(string word, string name)
     {
         var (code, _, errors, _) = await CommandLineHarness.InvokeAsync(["--", "dotnet", word]);
@@ -121,9 +122,9 @@ public sealed class FrameworkVariableTests
     [InlineData("-DdbPasswordOld=a=b", "'-DdbPasswordOld=***'")]
     [InlineData("--conf=mesos.secret=a", "'--conf=mesos.secret=***'")]
     [InlineData("-e PGPASSWORD=a", "-e 'PGPASSWORD=***'")]
-    [InlineData("--zk=zk://me:a/@b@host/c", "'--zk=zk://me:***@host/c'")]
-    [InlineData("db://me:a@host?token=b", "'db://me:***@host?token=***'")]
-    [InlineData("--db=db://me:aB3pw9xQ==@host", "'--db=db://me:***@host'")]
+    [InlineData("--zk=zk://me:a/@b@host/c", "'--zk=zk://***@host/c'")]
+    [InlineData("db://me:a@host?token=b", "'db://***@host?token=***'")]
+    [InlineData("--db=db://me:aB3pw9xQ==@host", "'--db=db://***@host'")]
     [InlineData("--no-auth a --auth=false --spin 5", "--no-auth a --auth=false --spin 5")]
     [InlineData("--key {key_file} --auth {url}/v1", "--key '{key_file}' --auth '{url}/v1'")]
     [InlineData("--secret-file a --keyspace b token c", "--secret-file a --keyspace b token c")]
