@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
+using System.Text;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using MesosMock.Client.Files;
 using MesosMock.Server.Control;
 using MesosMock.Simulation.Journal;
 
@@ -370,8 +372,8 @@ internal static class JournalFile
         try
         {
             Directory.CreateDirectory(Path.GetDirectoryName(path) ?? ".");
-            File.WriteAllLines(
-                path, entries.Select(entry => JsonSerializer.Serialize(entry, Json)));
+            var lines = entries.Select(entry => $"{JsonSerializer.Serialize(entry, Json)}\n");
+            UserFile.Write(path, OutputKind.Empty, Encoding.UTF8.GetBytes(string.Concat(lines)));
             return path;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

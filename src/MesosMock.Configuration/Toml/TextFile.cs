@@ -50,7 +50,8 @@ internal static class TextFile
     public static byte[] Encode(string text, byte[] before)
     {
         var encoding = EncodingOf(before);
-        var hasOldMacLineEnds = !encoding.GetString(before).Contains('\n');
+        var old = encoding.GetString(before);
+        var hasOldMacLineEnds = old.Contains('\r') && !old.Contains('\n');
         return encoding.GetBytes(hasOldMacLineEnds ? text.Replace('\n', '\r') : text);
     }
 

@@ -55,6 +55,42 @@ internal static partial class TomlEditor
         return edited;
     }
 
+    /// <summary>Removes a table of plain values from the root, and keeps all comments.</summary>
+    public static TomlDocument WithoutTable(this TomlDocument document, string key)
+    {
+        if (document.Root.Find(key) is not { Value: TomlTable table } entry)
+        {
+            return document;
+        }
+
+        IEnumerable<TomlEntry> pairs = table.Origin == TomlTableOrigin.Inline
+            ? [entry]
+            : table.Entries;
+        var spans = pairs.Select(pair => new TomlSpan(pair.KeySpan.Start, pair.Value.Span.End));
+        if (table.Origin == TomlTableOrigin.Header)
+        {
+            spans = spans.Prepend(table.Span);
+        }
+
+        return TomlDocument.Read(spans.Reverse().Aggregate(document.Text, RemoveUpToComment));
+    }
+
+    public static string NewlineOf(string text) =>
+        text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
+
+    /// <summary>Removes the lines of a span, except for a comment at their end.</summary>
+    private static string RemoveUpToComment(string text, TomlSpan span)
+    {
+        var start = StartOfLine(text, span.Start);
+        if (start == 0 && text.StartsWith(TextFile.ByteOrderMark))
+        {
+            start = 1;
+        }
+
+        var rest = text.AsSpan(span.End).TrimStart(" \t\r");
+        return string.Concat(text.AsSpan(0, start), rest is ['\n', .. var next] ? next : rest);
+    }
+
     private static TomlValue? Child(TomlValue? value, string key) =>
         (value as TomlTable)?.Find(key)?.Value;
 
@@ -241,11 +277,6 @@ internal static partial class TomlEditor
 
         var restOfLine = text[offset..newline];
         return restOfLine.EndsWith('\r') ? newline - 1 : newline;
-    }
-
-    private static string NewlineOf(string text)
-    {
-        return text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
     }
 
     // Matches the start of a line such as "# port = 5050".

@@ -1,4 +1,5 @@
 using System.Text;
+using MesosMock.Client.Files;
 
 namespace MesosMock.Console.Commands;
 
@@ -16,7 +17,8 @@ internal static class ConsoleFiles
                 return;
             }
 
-            UserFile.Write(place, Encoding.UTF8.GetBytes(write.Text));
+            var kind = write.Replaces ? OutputKind.Any : OutputKind.Empty;
+            UserFile.Write(place, kind, Encoding.UTF8.GetBytes(write.Text));
             app.CompleteWrite(write, place);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
@@ -44,7 +46,7 @@ internal static class ConsoleFiles
 
             if (scenario is not null && problem.Length == 0)
             {
-                UserFile.Create(place, Encoding.UTF8.GetBytes(scenario.Text));
+                UserFile.Write(place, OutputKind.Empty, Encoding.UTF8.GetBytes(scenario.Text));
                 app.Context.Verdicts.MarkExported(source);
                 ScenarioExport.Complete(scenario, place, app.Context);
                 return;

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
+using MesosMock.Client.Files;
 
 namespace MesosMock.Server.Common;
 
@@ -12,8 +13,6 @@ internal sealed class LineFile : IDisposable
     /// <summary>Bytes that are buffered before a write; one line may be longer.</summary>
     private const int BytesWaitingMax = 64 * 1024;
 
-    private const UnixFileMode Private = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-
     // The errno and fcntl constants of Linux.
     private const int Locked = 11; // EAGAIN
     private const int SetFlags = 4; // F_SETFL
@@ -25,14 +24,16 @@ internal sealed class LineFile : IDisposable
     private bool _isClosed;
     private bool _keepsOldContent;
 
-    /// <summary>Opens a file. With <see cref="FileMode.Create"/>, new lines are buffered and the
-    /// old content stays until <see cref="Replace"/>.</summary>
-    /// <exception cref="IOException">The file cannot be opened.</exception>
+    /// <summary>Opens a record with <see cref="FileMode.Create"/>, and otherwise a journal. A
+    /// record's lines are buffered, and its old content stays until <see cref="Replace"/>.
+    /// </summary>
+    /// <exception cref="IOException">The file is of another kind, or cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
     public LineFile(string path, FileMode mode, Action<string> warn)
         : this(Open(path, mode), reason => warn(FormatError(reason, path)))
     {
-        _keepsOldContent = mode == FileMode.Create && _file is { CanSeek: true, Length: > 0 };
+        _keepsOldContent = mode == FileMode.Create && !StreamPaths.IsStream(path)
+            && _file is { CanSeek: true, Length: > 0 };
     }
 
     /// <summary>Writes to a stream, and takes ownership of it.</summary>
@@ -123,7 +124,7 @@ internal sealed class LineFile : IDisposable
         {
             if (!OperatingSystem.IsWindows())
             {
-                File.SetUnixFileMode(file.SafeFileHandle, Private);
+                File.SetUnixFileMode(file.SafeFileHandle, OutputKind.Private);
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -154,7 +155,8 @@ internal sealed class LineFile : IDisposable
     private static FileStream Open(string path, FileMode mode)
     {
         // A killed process or an editor may have left the last line without its end.
-        var lacksLineEnd = mode == FileMode.Append && File.Exists(path) && !EndsWithLine(path);
+        var lacksLineEnd = mode == FileMode.Append && UserFile.Holds(path, OutputKind.Journal)
+            && !EndsWithLine(path);
         var options = new FileStreamOptions
         {
             Mode = mode == FileMode.CreateNew ? mode : FileMode.OpenOrCreate,
@@ -164,10 +166,11 @@ internal sealed class LineFile : IDisposable
         };
         if (mode == FileMode.Create && !OperatingSystem.IsWindows())
         {
-            options.UnixCreateMode = Private;
+            options.UnixCreateMode = OutputKind.Private;
         }
 
-        var file = new FileStream(path, options);
+        var kind = mode == FileMode.Create ? OutputKind.Record : OutputKind.Journal;
+        var file = UserFile.Open(path, kind, options);
         if (mode == FileMode.Append && OperatingSystem.IsLinux())
         {
             // Without O_APPEND, .NET would overwrite what another process has just appended.
@@ -177,7 +180,7 @@ internal sealed class LineFile : IDisposable
 
         if (mode == FileMode.Create)
         {
-            LockExclusively(file);
+            LockExclusively(file, path);
         }
 
         if (lacksLineEnd)
@@ -191,12 +194,11 @@ internal sealed class LineFile : IDisposable
 
     /// <summary>Keeps other mocks from writing the same record file. Windows does that by
     /// itself.</summary>
-    private static void LockExclusively(FileStream file)
+    private static void LockExclusively(FileStream file, string path)
     {
         try
         {
-            if (OperatingSystem.IsLinux() && file.CanSeek
-                && !file.Name.StartsWith("/dev/", StringComparison.Ordinal))
+            if (OperatingSystem.IsLinux() && !StreamPaths.IsStream(path))
             {
                 file.Lock(position: 0, length: 1);
             }
@@ -214,24 +216,9 @@ internal sealed class LineFile : IDisposable
 
     private static bool EndsWithLine(string path)
     {
-        // Pipes and terminals have no length, and nothing to read from.
-        if (new FileInfo(path).Length == 0)
-        {
-            return true;
-        }
-
-        try
-        {
-            using var file = new FileStream(
-                path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite, bufferSize: 0);
-            file.Position = file.Length - 1;
-            return file.ReadByte() == '\n';
-        }
-        catch (UnauthorizedAccessException)
-        {
-            // The file may be write-only, so assume that its last line is complete.
-            return true;
-        }
+        using var file = File.Open(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
+        file.Position = Math.Max(0, file.Length - 1);
+        return file.ReadByte() == '\n';
     }
 
     private static string FormatError(string reason, string path)

@@ -216,6 +216,15 @@ internal static class CommandLineProgram
         CancellationToken cancellationToken)
     {
         var loaded = Load();
+
+        // This is no part of Load, since a reload must not depend on the outputs of its own run.
+        if (loaded.Settings is { } valid
+            && StartChecks.FindOutputProblems(valid, options.InputsOf(result)).ToList()
+                is [_, ..] problems)
+        {
+            loaded = loaded.WithProblems(problems);
+        }
+
         ConfigCommands.WriteLines(context.Error, [.. loaded.Problems, .. loaded.Warnings]);
         if (loaded.Settings is not { } settings)
         {

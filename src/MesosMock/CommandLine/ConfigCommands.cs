@@ -96,30 +96,18 @@ internal static class ConfigCommands
             return ExitCodes.Good;
         }
 
-        try
+        var problem = string.IsNullOrWhiteSpace(path)
+            ? "PATH: is empty; allowed: the path of a file"
+            : UserFile.WriteReport(
+                path, OutputKind.Empty, file => file.Write(Encoding.UTF8.GetBytes(text)));
+        if (problem is not null)
         {
-            UserFile.Create(path, Encoding.UTF8.GetBytes(text));
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // An unwritable path is reported as the user's error, not as an internal one.
-            var reason = DescribeWriteError(path, error);
-            context.Error.WriteLine($"{path}: cannot be written: {reason}");
+            context.Error.WriteLine(SafeText.Of(problem));
             return ExitCodes.Usage;
         }
 
         context.Output.WriteLine($"{path}: written");
         return ExitCodes.Good;
-    }
-
-    private static string DescribeWriteError(string path, Exception error)
-    {
-        if (File.Exists(path))
-        {
-            return "it exists already and is not overwritten";
-        }
-
-        return Directory.Exists(path) ? "it is a directory" : error.Message;
     }
 
     private static Command CreateValidate(CommandContext context)

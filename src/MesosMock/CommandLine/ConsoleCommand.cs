@@ -57,7 +57,8 @@ internal sealed class ConsoleCommand
         }
 
         problem ??= MockAddress.FindTokenProblem(access.Token);
-        problem ??= ReportOptions.FindProblem(result, _html);
+        var page = new OutputPath(_html.Name, result.GetValue(_html), OutputKind.HtmlReport);
+        problem ??= OutputPath.FindProblems([page]).FirstOrDefault();
         if (problem is not null)
         {
             loaded = loaded.WithProblems($"{CommandLineProgram.Name}: {problem}");

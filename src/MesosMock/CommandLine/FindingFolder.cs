@@ -38,7 +38,7 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
                 }
                 else if (!content.SequenceEqual(_written[burst].Content))
                 {
-                    UserFile.Write(path, content);
+                    UserFile.Write(path, OutputKind.Unchanged(_written[burst].Content), content);
                 }
 
                 _written[burst] = (path, content);
@@ -60,9 +60,9 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
         {
             try
             {
-                if (FindUnchanged(burst) is { } path)
+                if (_written.TryGetValue(burst, out var file))
                 {
-                    File.Delete(path);
+                    UserFile.Delete(file.Path, OutputKind.Unchanged(file.Content));
                 }
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -74,15 +74,11 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
         }
     }
 
-    private string? FindUnchanged(int burst)
-    {
-        if (!_written.TryGetValue(burst, out var file) || !File.Exists(file.Path))
-        {
-            return null;
-        }
-
-        return File.ReadAllBytes(file.Path).SequenceEqual(file.Content) ? file.Path : null;
-    }
+    private string? FindUnchanged(int burst) =>
+        _written.TryGetValue(burst, out var file)
+        && UserFile.Holds(file.Path, OutputKind.Unchanged(file.Content))
+            ? file.Path
+            : null;
 
     private string Create(int burst, byte[] content)
     {
@@ -93,7 +89,7 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
             path = Path.Combine(folder, $"burst-{burst}-{copy}.toml");
         }
 
-        UserFile.Create(path, content);
+        UserFile.Write(path, OutputKind.Empty, content);
         return path;
     }
 }

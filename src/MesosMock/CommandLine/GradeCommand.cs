@@ -1,6 +1,6 @@
 using System.CommandLine;
+using System.Diagnostics.CodeAnalysis;
 using System.Net.Sockets;
-using System.Text;
 using static MesosMock.Scenarios.Reports.TerminalLines;
 
 namespace MesosMock.CommandLine;
@@ -82,7 +82,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         {
             problems.AddRange(FindRunProblems(line, plan));
             problems.AddRange(_options.FindRunProblems(line, plan, framework));
-            problems.AddRange(_reports.FindProblems(line));
+            problems.AddRange(_reports.FindProblems(line, BaselineOutput(line)));
             problems.AddRange(_console.FindProblems(line, plan.Checks.Count, "give --only ID"));
             warnings.AddRange(_console.WarnOfIgnored(line, ofRun.Concat(_options.HeadlessOptions)));
         }
@@ -233,8 +233,15 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         }
 
         var pathToWrite = line.GetValue(_writeBaseline);
-        return File.Exists(pathToWrite) ? Baseline.Load(pathToWrite, problems) : Baseline.None;
+        return IsFile(pathToWrite) ? Baseline.Load(pathToWrite, problems) : Baseline.None;
     }
+
+    private static bool IsFile([NotNullWhen(true)] string? path) =>
+        File.Exists(path) && UserFile.Holds(path, OutputKind.Any);
+
+    /// <summary>Any content will do here, since <see cref="ReadBaseline"/> reads it.</summary>
+    private OutputPath BaselineOutput(ParseResult line) =>
+        new(_writeBaseline.Name, line.GetValue(_writeBaseline), OutputKind.Any);
 
     /// <returns>False if writing failed; true also if there is nothing to write.</returns>
     private bool WriteBaseline(ParseResult line, GradeResult grade)
@@ -249,7 +256,8 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         // Reload the baseline file before updating it, since the user may have edited it during the
         // grade.
         List<string> problems = [];
-        var isFile = File.Exists(path) && !UserFile.IsDevice(path);
+        var isFile = IsFile(path);
+        var before = isFile ? File.ReadAllBytes(path) : [];
         var baseline = isFile ? Baseline.Load(path, problems).After(grade) : grade.Baseline;
         if (problems.Count > 0)
         {
@@ -257,10 +265,11 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             return false;
         }
 
-        var bytes = Encoding.UTF8.GetBytes(baseline.Write());
-        if (UserFile.WriteReport(path, file => file.Write(bytes)) is { } problem)
+        var bytes = TextFile.Encode(baseline.WriteInto(TextFile.Decode(before)), before);
+        var kind = OutputKind.Unchanged(before);
+        if (UserFile.WriteReport(path, kind, file => file.Write(bytes)) is { } problem)
         {
-            context.Error.WriteLine(problem);
+            context.Error.WriteLine(SafeText.Of(problem));
             return false;
         }
 
@@ -284,11 +293,6 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
 
         var pathToRead = line.GetValue(_baseline);
         var pathToWrite = line.GetValue(_writeBaseline);
-        if (pathToWrite is not null && ReportOptions.FindProblem(pathToWrite) is { } problem)
-        {
-            yield return $"{_writeBaseline.Name}: {problem}";
-        }
-
         if (pathToRead is not null && pathToWrite is not null && pathToRead != pathToWrite)
         {
             yield return

@@ -130,11 +130,13 @@ internal sealed class GradeOptions(string name, CommandContext context)
         {
             problems.Add($"{_output.Name}: \"{folder}\" is no directory");
         }
-        else if (NeedsOutput(line) && StartChecks.FindFolderProblem(OutputOf(line)) is { } problem)
+        else if (NeedsOutput(line) && UserFile.FindFolderProblem(OutputOf(line)) is { } problem)
         {
             problems.Add($"{_output.Name}: {OutputOf(line)}: {problem}; name another directory");
         }
 
+        var logs = new FrameworkLogs(OutputOf(line), TextWriter.Null);
+        problems.AddRange(logs.FindProblems().Select(problem => $"{_output.Name} {problem}"));
         problems.AddRange(Framework.FindProblems(line, framework));
         return problems;
     }

@@ -129,6 +129,15 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     /// <summary>The configuration file from the options; null if there is none.</summary>
     public string? FileOf(ParseResult result) => result.GetValue(_cluster.Config);
 
+    /// <summary>The files that the options name for reading.</summary>
+    public (string Name, string? Path)[] InputsOf(ParseResult result) =>
+    [
+        (_cluster.Config.Name, result.GetValue(_cluster.Config)),
+        (_scenario.Name, result.GetValue(_scenario)),
+        (StateOption.Name, result.GetValue<string?>(StateOption.Name)),
+        (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name)),
+    ];
+
     /// <summary>Loads the configuration for the options.</summary>
     /// <param name="result">The parsed command line, without errors.</param>
     /// <param name="path">The file to use if no option names one.</param>
@@ -162,14 +171,7 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             problems.Add($"{_failOn.Name}: {Severities.Explain(severity)}");
         }
 
-        problems.AddRange(FindEmptyPaths(result));
-        if (ReportOptions.FindProblem(result, _html) is { } htmlProblem)
-        {
-            problems.Add(htmlProblem);
-        }
-
         problems.AddRange(FindScenarioProblems(result, path is not null || state is not null));
-        problems.AddRange(FindSharedFiles(result, path, loaded.Settings));
         problems.AddRange(FindRealTaskProblems(result, loaded.Settings?.Server));
         if (problems.Count > 0)
         {
@@ -226,9 +228,14 @@ internal sealed class RunOptions(Func<byte[]> readInput)
 
     private IEnumerable<string> FindScenarioProblems(ParseResult result, bool hasCluster)
     {
-        if (result.GetValue(_scenario) is null)
+        if (result.GetValue(_scenario) is not { } path)
         {
             yield break;
+        }
+
+        if (string.IsNullOrWhiteSpace(path))
+        {
+            yield return $"{_scenario.Name}: is empty; allowed: the path of a file";
         }
 
         if (hasCluster)
@@ -241,17 +248,6 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         {
             yield return $"{_scenario.Name}: is for a test, which also gives --json and "
                 + "--exit-with; to play a file, use mesosmock scenario run";
-        }
-    }
-
-    private IEnumerable<string> FindEmptyPaths(ParseResult result)
-    {
-        foreach (var option in new[] { _portFile, _record, _scenario })
-        {
-            if (result.GetValue(option) is { } path && string.IsNullOrWhiteSpace(path))
-            {
-                yield return $"{option.Name}: is empty; allowed: the path of a file";
-            }
         }
     }
 
@@ -289,36 +285,6 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             File = file == ConfigurationLoader.Input ? null : file,
         };
         return IsDrivenByTest(result) ? TestConfiguration.Open(settings) : settings;
-    }
-
-    /// <summary>A file that the mock writes must not also be another of its input or output
-    /// files.</summary>
-    private IEnumerable<string> FindSharedFiles(
-        ParseResult result, string? path, Settings? settings)
-    {
-        (string Name, string? Path, bool IsWritten)[] named =
-        [
-            (_cluster.Config.Name, path, IsWritten: false),
-            (_scenario.Name, result.GetValue(_scenario), IsWritten: false),
-            (StateOption.Name, result.GetValue<string?>(StateOption.Name), IsWritten: false),
-            (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name), IsWritten: false),
-            ("[journal] file", settings?.Server.JournalFile, IsWritten: true),
-            (_portFile.Name, result.GetValue(_portFile), IsWritten: true),
-            (_record.Name, result.GetValue(_record), IsWritten: true),
-            (_html.Name, result.GetValue(_html), IsWritten: true),
-        ];
-        var usesByPath = named
-            .Where(file => !string.IsNullOrWhiteSpace(file.Path))
-            .GroupBy(file => Path.GetFullPath(file.Path!)); // the line above excludes null
-        foreach (var uses in usesByPath)
-        {
-            var isSharedFile = !UserFile.IsDevice(uses.Key) && uses.Count() > 1;
-            if (isSharedFile && uses.Any(use => use.IsWritten))
-            {
-                var writer = uses.Last(use => use.IsWritten);
-                yield return $"{writer.Name}: {uses.Key} is also the file of {uses.First().Name}";
-            }
-        }
     }
 
     private LoadedConfiguration LoadFromSources(

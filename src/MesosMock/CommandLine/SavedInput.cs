@@ -30,16 +30,10 @@ internal sealed class SavedInput(CommandContext context)
         var path = namesFiles ? name : Path.Combine(folder, name);
         try
         {
-            FileStreamOptions options = new() { Mode = FileMode.Create, Access = FileAccess.Write };
-            if (!OperatingSystem.IsWindows())
-            {
-                // A configuration may have secrets.
-                options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-            }
-
+            // A configuration may have secrets.
+            var kind = OutputKind.Unchanged(text) with { Mode = OutputKind.Private };
             Directory.CreateDirectory(namesFiles ? "." : folder);
-            using var file = new FileStream(path, options);
-            file.Write(text);
+            UserFile.Write(path, kind, text);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

@@ -9,15 +9,26 @@ internal static class StartChecks
     public static string[] FindProblems(Settings settings) =>
     [
         .. FindThemeProblems(settings),
-        .. FindFileProblems(settings),
+        .. FindOutputProblems(settings),
         .. FindOtherProblems(settings).OfType<string>(),
     ];
 
-    /// <summary>Why no file can be made in a folder, which may be new; null if one can.</summary>
-    public static string? FindFolderProblem(string folder)
+    /// <summary>The problems of the files that a run writes.</summary>
+    public static IEnumerable<string> FindOutputProblems(
+        Settings settings, params (string Name, string? Path)[] inputs)
     {
-        var newFile = Path.Combine(Path.GetFullPath(folder), Path.GetRandomFileName());
-        return FindCreationProblem(OutermostMissingPartOf(newFile));
+        OutputPath[] outputs =
+        [
+            new("[journal] file", settings.Server.JournalFile, OutputKind.Journal),
+            new("--port-file", settings.PortFile, OutputKind.PortFile),
+            new("--record", settings.Server.RecordFile, OutputKind.Record),
+            new("--html", settings.HtmlFile, OutputKind.HtmlReport),
+        ];
+        var problems = OutputPath.FindProblems(outputs, inputs);
+        return settings.Log.File is { } log
+            && new LogFiles(log, TimeProvider.System).FindProblem() is { } problem
+            ? problems.Append($"[log] file {log}: {problem}")
+            : problems;
     }
 
     private static string[] FindThemeProblems(Settings settings)
@@ -29,24 +40,6 @@ internal static class StartChecks
 
         var (_, problems) = new ThemeFiles().Find(settings.Console.Theme);
         return problems.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-    }
-
-    private static IEnumerable<string> FindFileProblems(Settings settings)
-    {
-        (string Name, string? Path)[] files =
-        [
-            ("--record", settings.Server.RecordFile),
-            ("--port-file", settings.PortFile),
-            ("[journal] file", settings.Server.JournalFile),
-            ("[tls] authority_file", AuthorityFileOf(settings.Server.Tls)),
-        ];
-        foreach (var (name, path) in files)
-        {
-            if (path is not null && FindProblem(path) is { } problem)
-            {
-                yield return $"{name} {path}: {problem}";
-            }
-        }
     }
 
     /// <returns>The file; null unless the mock makes its own certificates.</returns>
@@ -61,62 +54,17 @@ internal static class StartChecks
             yield return $"--exit-with: there is no process {id}";
         }
 
-        if (AuthorityFileOf(settings.Server.Tls) is { } file)
+        if (AuthorityFileOf(settings.Server.Tls) is not { } file)
         {
-            yield return AuthorityFiles.FindProblem(file);
+            yield break;
         }
 
-        if (settings.Log.File is { } log)
-        {
-            // The mock creates the missing folders of its log file at startup, so this tests
-            // whether it can create the first of them.
-            var unusedFileBesideLog = $"{Path.GetFullPath(log)}.new";
-            var firstToCreate = OutermostMissingPartOf(unusedFileBesideLog);
-            if (FindCreationProblem(firstToCreate) is { } problem)
-            {
-                yield return $"[log] file {log}: {problem}";
-            }
-        }
-    }
+        yield return AuthorityFiles.FindProblem(file);
 
-    private static string OutermostMissingPartOf(string newFile)
-    {
-        var missing = newFile;
-        while (Path.GetDirectoryName(missing) is { } folder && !Path.Exists(folder))
+        // Files that exist are only read, so their folder may be read-only.
+        if (!Path.Exists(file) && UserFile.FindProblem(file, OutputKind.Empty) is { } problem)
         {
-            missing = folder;
-        }
-
-        return missing;
-    }
-
-    private static string? FindProblem(string path)
-    {
-        if (Directory.Exists(path))
-        {
-            return "this is a folder, not a file";
-        }
-
-        if (!Directory.Exists(Path.GetDirectoryName(Path.GetFullPath(path))))
-        {
-            return "the folder does not exist";
-        }
-
-        return Path.Exists(path) ? null : FindCreationProblem(path);
-    }
-
-    private static string? FindCreationProblem(string path)
-    {
-        try
-        {
-            var probe = $"{path}.{Path.GetRandomFileName()}";
-            File.Create(probe, bufferSize: 1, FileOptions.DeleteOnClose).Dispose();
-            return null;
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // Starting the mock would fail with the same file error.
-            return error is IOException ? "no file can be created there" : "permission denied";
+            yield return $"[tls] authority_file {file}: {problem}";
         }
     }
 }

@@ -11,7 +11,7 @@ internal sealed class Announcement(
     Settings settings, MasterServer server, ClientSetup setup, ProductionDemo? production)
     : IDisposable
 {
-    private string? _portFileToDelete;
+    private byte[]? _portLine;
 
     /// <summary>The first master's URL for programs on this computer.</summary>
     public string Url => setup.Masters[0];
@@ -107,9 +107,10 @@ internal sealed class Announcement(
     {
         try
         {
-            if (_portFileToDelete is not null)
+            if (settings.PortFile is { } path && _portLine is not null)
             {
-                File.Delete(_portFileToDelete);
+                // Another mock may have taken over the file.
+                UserFile.Delete(path, OutputKind.Unchanged(_portLine));
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -155,22 +156,14 @@ internal sealed class Announcement(
 
     private void WritePortFile(string path)
     {
-        try
+        var line = Encoding.ASCII.GetBytes($"{server.EndPoint.Port}\n");
+        var problem = UserFile.WriteReport(path, OutputKind.PortFile, file => file.Write(line));
+        if (problem is not null)
         {
-            UserFile.Write(path, Encoding.ASCII.GetBytes($"{server.EndPoint.Port}\n"));
-            _portFileToDelete = UserFile.IsDevice(Path.GetFullPath(path)) ? null : path;
+            throw new IOException($"--port-file {problem}");
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            var reason = error switch
-            {
-                _ when Directory.Exists(path) => "it is a directory",
-                DirectoryNotFoundException => "there is no such directory",
-                UnauthorizedAccessException => "permission denied",
-                _ => error.Message,
-            };
-            throw new IOException($"--port-file: {path} cannot be written: {reason}", error);
-        }
+
+        _portLine = line;
     }
 
     private JsonObject ToJson()

@@ -13,7 +13,6 @@ namespace MesosMock.Hosting;
 internal static class LoggerFactoryBuilder
 {
     private const long FileBytesMax = 100 * 1024 * 1024;
-    private const int FilesMax = 31;
 
     public const string LineTemplate =
         "{Timestamp:HH:mm:ss.fff} {Level:u4} {Message:lj}{NewLine}{Exception}";
@@ -50,7 +49,12 @@ internal static class LoggerFactoryBuilder
             return new RunLoggers(logger: screen, screen, file: null);
         }
 
-        CheckIsWritable(path);
+        var files = new LogFiles(path, TimeProvider.System);
+        if (files.FindProblem() is { } problem)
+        {
+            throw new IOException($"[log] file {path}: {problem}");
+        }
+
         var watch = new LogFileWatch(screen, path);
         var served = new ServedLog();
         var both = new LoggerConfiguration()
@@ -68,8 +72,9 @@ internal static class LoggerFactoryBuilder
                     rollingInterval: RollingInterval.Day,
                     fileSizeLimitBytes: FileBytesMax,
                     rollOnFileSizeLimit: true,
-                    retainedFileCountLimit: FilesMax),
+                    retainedFileCountLimit: null),
                 watch)
+            .WriteTo.Sink(files)
             .CreateLogger();
         return new RunLoggers(both, screen, watch) { Served = served };
     }
@@ -86,25 +91,6 @@ internal static class LoggerFactoryBuilder
     /// faults cause on purpose.</summary>
     private static bool IsAbortedConnection(LogEvent entry) => entry.MessageTemplate.Text
         .EndsWith("the application aborted the connection.", StringComparison.Ordinal);
-
-    /// <summary>Checks that the log file is writable, since Serilog's file sink opens it late and
-    /// hides errors.</summary>
-    private static void CheckIsWritable(string path)
-    {
-        var probe = $"{path}.{Environment.ProcessId}.probe";
-        try
-        {
-            Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path)) ?? ".");
-            using var file = new FileStream(
-                probe, FileMode.Create, FileAccess.Write, FileShare.None, bufferSize: 1,
-                FileOptions.DeleteOnClose);
-        }
-        catch (Exception error) when (error is UnauthorizedAccessException or IOException)
-        {
-            // Callers catch only IOException, and print it as a one-line error.
-            throw new IOException($"log file {path}: cannot be written: {error.Message}", error);
-        }
-    }
 }
 
 /// <summary>The loggers of a run. Errors in the log file do not stop them.</summary>

@@ -9,7 +9,7 @@ public sealed class AnnouncementTests
     [LinuxFact(Linux.Processes)]
     public async Task The_port_file_has_the_port_while_the_mock_runs()
     {
-        using var file = new TemporaryFile("the port of an earlier run\n");
+        using var file = new TemporaryFile("5050\n");
         await using var mock = await MockProcess.StartAsync("--port-file", file.Path);
 
         var written = await File.ReadAllTextAsync(file.Path);
@@ -36,7 +36,7 @@ public sealed class AnnouncementTests
             "--headless", "--port", "0", "--port-file", "no/such/port");
 
         Assert.Equal(
-            (2, "--port-file: no/such/port cannot be written: there is no such directory\n"),
+            (2, "--port-file no/such/port: the folder does not exist\n"),
             (exitCode, errors));
     }
 

@@ -131,10 +131,11 @@ public sealed class FileActionTests
     [LinuxFact(Linux.Processes)]
     public async Task An_old_record_file_is_replaced_by_an_owner_only_file_only_if_startup_works()
     {
-        using var record = new TemporaryFile(new string('x', 100_000));
+        const string Head = """{"format":2,"behaviour":10,"seed":7,"start":1""";
+        using var record = new TemporaryFile(Head.PadRight(100_000, '0'));
 
         var refused = await MockProcess.RunAsync(
-            "--port", "0", "--port-file", "no/such/port", "--record", record.Path);
+            "--port", "0", "--port-file", "/dev/full", "--record", record.Path);
         var kept = new FileInfo(record.Path).Length;
         await using var mock = await MockProcess.StartAsync("--record", record.Path);
         var second = await MockProcess.RunAsync("--port", "0", "--record", record.Path);

@@ -79,7 +79,7 @@ public sealed class AuthorityFileTests : IDisposable
 
         var error = await Assert.ThrowsAsync<IOException>(RunAsync);
 
-        Assert.Contains($"{name} was not written by a mock", error.Message);
+        Assert.Contains($"{name}: the file is not a certificate of a mock", error.Message);
         Assert.Equal(new(name, "mine"), Assert.Single(ReadAll()));
     }
 

@@ -75,8 +75,8 @@ public sealed class TerminalStateTests(ImitatedMac mac) : IClassFixture<Imitated
     }
 
     [TheoryWith("tmux", "gcc")]
-    [InlineData("Linux", "--port 0 --record none/record", "none/record")]
-    [InlineData("macOS", "--port 0 --record none/record", "none/record")]
+    [InlineData("Linux", "--port 0 --port-file /dev/full", "cannot be written")]
+    [InlineData("macOS", "--port 0 --port-file /dev/full", "cannot be written")]
     [InlineData("Linux", "doctor --port 0", "120x35")]
     [InlineData("macOS", "--version", @"\d\.\d+\.\d")]
     public async Task A_failed_start_or_a_short_command_leaves_the_terminal_as_it_was(

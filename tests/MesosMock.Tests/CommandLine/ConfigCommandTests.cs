@@ -14,7 +14,7 @@ public sealed class ConfigCommandTests
 
         Assert.Equal((0, $"{file.Path}: written\n"), (first.Code, first.Output));
         Assert.Equal(
-            (2, $"{file.Path}: cannot be written: it exists already and is not overwritten\n"),
+            (2, $"{file.Path}: cannot be written: the file is not empty, and stays as it is\n"),
             (second.Code, second.Error));
         Assert.Equal(ConfigCommands.ReadExample(), await File.ReadAllBytesAsync(file.Path));
     }

@@ -12,7 +12,8 @@ public sealed class StartCheckTests : IDisposable
     [InlineData("console.theme = '{other}'", "other.toml:1:1: base: unknown theme Light; did you")]
     [InlineData("journal.file = '{other}/x/journal'", "the folder does not exist")]
     [InlineData("log.file = '{other}/x/log'", "no file can be created there")]
-    [InlineData("tls = {enabled = true, authority_file = '{other}'}", "not written by a mock")]
+    [InlineData("tls = {enabled = true, authority_file = '{other}'}", "not a certificate of a")]
+    [InlineData("journal.file = '{other}'", "the file is not a journal of mesosmock")]
     [InlineData("agents = [{count = 600000}, {count = 600000}]", "has 1200000 agents in all")]
     [InlineData("fault = [{faults}]", "has 1001 tables; allowed: up to 1000")]
     public async Task Validate_and_doctor_refuse_a_configuration_that_cannot_start(

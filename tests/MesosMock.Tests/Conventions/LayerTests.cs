@@ -11,7 +11,7 @@ public sealed partial class LayerTests
     [InlineData("MesosMock.Client")]
     [InlineData("MesosMock.Demo", "MesosMock.Client")]
     [InlineData("MesosMock.Simulation", "MesosMock.Protocol")]
-    [InlineData("MesosMock.Server", "MesosMock.Simulation")]
+    [InlineData("MesosMock.Server", "MesosMock.Client", "MesosMock.Simulation")]
     [InlineData("MesosMock.Configuration", "MesosMock.Server")]
     [InlineData("MesosMock.Scenarios", "MesosMock.Configuration")]
     [InlineData("MesosMock.Console", "MesosMock.Client", "MesosMock.Simulation")]

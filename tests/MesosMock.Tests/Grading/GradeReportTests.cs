@@ -192,7 +192,7 @@ public sealed class GradeReportTests
                 """),
         };
 
-        var written = Read(grade.Baseline.After(grade).Write());
+        var written = Read(grade.Baseline.After(grade).WriteInto(""));
 
         Assert.Contains(GradeText.Rest(grade), line => line.EndsWith("failures: baseline"));
         Assert.Equal(["agent-gone", "takeover"], written.Entries.Keys);
@@ -220,7 +220,8 @@ public sealed class GradeReportTests
     public void Grade_writes_the_output_of_the_framework_to_one_log_file_per_check()
     {
         using var folder = new TemporaryFolder();
-        File.WriteAllText(folder.PathOf("baseline.log"), "of an earlier run");
+        const string Head = OutputKind.FrameworkLogHead;
+        File.WriteAllText(folder.PathOf("baseline.log"), $"{Head}of an earlier run");
         var logs = new FrameworkLogs(folder.Path, TextWriter.Null);
         var baseline = logs.Open("baseline");
         var failed = logs.Open("task-failed");
@@ -229,8 +230,8 @@ public sealed class GradeReportTests
         baseline("a");
         failed("c");
 
-        Assert.Equal("a", File.ReadAllText(folder.PathOf("baseline.log")));
-        Assert.Equal("a", File.ReadAllText(folder.PathOf("peace.log")));
+        Assert.Equal($"{Head}a", File.ReadAllText(folder.PathOf("baseline.log")));
+        Assert.Equal($"{Head}a", File.ReadAllText(folder.PathOf("peace.log")));
         Assert.EndsWith("left out\n", File.ReadAllText(folder.PathOf("task-failed.log")));
     }
 

@@ -96,7 +96,7 @@ public sealed class LoggerFactoryBuilderTests
         var error = Assert.Throws<IOException>(() =>
             LoggerFactoryBuilder.Create(new() { File = "/dev/null/x.log" }, Info));
 
-        Assert.StartsWith("log file /dev/null/x.log: cannot be written: ", error.Message);
+        Assert.Equal("[log] file /dev/null/x.log: no file can be created there", error.Message);
     }
 
     private sealed class ListSink : ILogEventSink

@@ -74,7 +74,7 @@ public sealed class NextReleaseTests
         var because = $"because = \"{ReleasedGradeTests.Because}\"";
         var problems = new List<string>();
 
-        var text = Baseline.None.After(grade).Write().Replace("because = \"\"", because);
+        var text = Baseline.None.After(grade).WriteInto("").Replace("because = \"\"", because);
         Baseline.Load(Write("release/baseline.toml", [text.TrimEnd()]), problems);
 
         Assert.Empty(problems);

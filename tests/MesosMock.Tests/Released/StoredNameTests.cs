@@ -28,7 +28,7 @@ public sealed class StoredNameTests
 
         Assert.Empty(problems);
         Assert.True(known.Has(CheckCatalogue.Baseline));
-        Assert.Contains("[peace]", known.Write());
+        Assert.Contains("[peace]", known.WriteInto(""));
     }
 
     [Fact]

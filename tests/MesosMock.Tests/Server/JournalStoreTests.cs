@@ -136,7 +136,12 @@ public sealed class JournalStoreTests
     {
         using var temporary = new TemporaryFile();
         var path = temporary.Path;
-        File.WriteAllText(path, "{\"seq\":1}\n{\"se");
+        using (var killed = new JournalStore(10, path, TimeProvider.System))
+        {
+            Fill(killed, 1);
+        }
+
+        File.AppendAllText(path, "{\"se");
         using (var journal = new JournalStore(10, path, TimeProvider.System))
         {
             Fill(journal, 1);

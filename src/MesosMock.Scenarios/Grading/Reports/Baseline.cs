@@ -7,6 +7,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
 {
     private const string Weak = "weak";
     private const string AnyFailure = "fail";
+    private const string Head =
+        "# Failures that mesosmock grade --baseline knows. Say why each is bearable.\n";
 
     // The failure levels of a baseline file, mildest first. A known failure also excuses all milder
     // ones.
@@ -99,9 +101,44 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         return new(entries);
     }
 
-    public string Write() =>
-        "# Failures that mesosmock grade --baseline knows. Say why each is bearable.\n"
-        + string.Concat(CheckCatalogue.All.Where(Has).Select(WriteEntry));
+    /// <summary>Makes a valid baseline file list these failures, and changes nothing else in it.
+    /// </summary>
+    /// <param name="text">The file's text; empty for a new file.</param>
+    public string WriteInto(string text)
+    {
+        var newline = TomlEditor.NewlineOf(text);
+        var document = TomlDocument.Read(text.Length == 0 ? Head : text);
+        string[] keys = [.. document.Root.Entries.Select(entry => entry.Key)];
+        foreach (var key in keys)
+        {
+            if (Entries.GetValueOrDefault(CheckIds.Current(key)) is not { Verdict: var verdict })
+            {
+                document = WithoutDescription(document, key, newline).WithoutTable(key);
+            }
+            else if ((document.Find(key, "verdict") as TomlString)?.Value != verdict)
+            {
+                document = document.WithValue([key, "verdict"], TomlText.Quote(verdict));
+            }
+        }
+
+        var added = CheckCatalogue.All.Where(Has).ExceptBy(keys.Select(CheckIds.Current), IdOf);
+        var entries = string.Concat(added.Select(WriteEntry));
+        var lineEnd = entries.Length == 0 || document.Text.EndsWith('\n') ? "" : "\n";
+        return document.Text + (lineEnd + entries).ReplaceLineEndings(newline);
+
+        static string IdOf(Check check) => check.Id;
+    }
+
+    /// <summary>Removes the comment that <see cref="WriteEntry"/> has put above an entry.</summary>
+    private static TomlDocument WithoutDescription(
+        TomlDocument document, string key, string newline)
+    {
+        var description = CheckCatalogue.Find(CheckIds.Current(key)).Description;
+        var header = $"{newline}[{key}]";
+        var described = $"{newline}{newline}# {description}{header}";
+        var text = document.Text.Replace(described, header, StringComparison.Ordinal);
+        return TomlDocument.Read(text);
+    }
 
     private string WriteEntry(Check check) =>
         $"\n# {check.Description}\n[{CheckIds.Released(check.Id)}]\n"

@@ -1,20 +1,32 @@
 using System.Text;
+using System.Text.RegularExpressions;
+using MesosMock.Client.Files;
 
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>Writes the framework's output to one file per check.</summary>
 /// <param name="folder">The log folder, created on the first write.</param>
 /// <param name="errors">Receives one message if a file cannot be written.</param>
-internal sealed class FrameworkLogs(string folder, TextWriter errors)
+internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
 {
     /// <summary>The maximum size of a log file.</summary>
     public const int BytesMax = 16 * 1024 * 1024;
+
+    private static readonly byte[] Head = Encoding.UTF8.GetBytes(OutputKind.FrameworkLogHead);
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, long> _lengths = [];
     private bool _isBroken;
 
     public string PathOf(string name) => Path.Combine(folder, $"{name}.log");
+
+    /// <summary>The files that have the name of a log but are none, one line each.</summary>
+    public IEnumerable<string> FindProblems() => HasLogsWithoutHead()
+        ? []
+        : from path in FindLogs()
+          let refusal = UserFile.FindRefusal(path, OutputKind.FrameworkLog)
+          where refusal is not null
+          select $"{path}: {refusal}";
 
     /// <summary>Deletes the log that an earlier run left under a name.</summary>
     /// <returns>A callback that appends to the named log file, on any thread.</returns>
@@ -28,11 +40,13 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
                 return;
             }
 
-            _lengths[path] = 0;
-            if (File.Exists(path))
+            if (_lengths.Count == 0 && HasLogsWithoutHead())
             {
-                File.Delete(path);
+                AddHeads();
             }
+
+            _lengths[path] = 0;
+            UserFile.Delete(path, OutputKind.FrameworkLog);
         });
 
         // Programs find a log by the check id in the JSON report, which keeps the id of earlier
@@ -40,6 +54,46 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
         return name == CheckIds.Baseline ? Write + Open(CheckIds.ReleasedBaseline) : Write;
 
         void Write(string text) => ChangeFiles(() => Append(path, text));
+    }
+
+    // The names of the logs of explore.
+    [GeneratedRegex(@"\Aburst-\d+(\.\d+)?\z")]
+    private static partial Regex BurstName();
+
+    private IEnumerable<string> FindLogs()
+    {
+        var ids = CheckCatalogue.All.Select(check => check.Id).Append(CheckIds.ReleasedBaseline);
+        var names = ids.ToHashSet();
+        var paths = Directory.Exists(folder)
+            ? Directory.GetFiles(folder, "*.log", new EnumerationOptions())
+            : [];
+        return paths.Order(StringComparer.Ordinal).Where(path =>
+            Path.GetFileNameWithoutExtension(path) is var name
+            && (names.Contains(name) || BurstName().IsMatch(name)));
+    }
+
+    /// <summary>Up to 0.12.0 a log had only the framework's text. The folder of such a run is known
+    /// by its two equal logs of the check <c>baseline</c>.</summary>
+    private bool HasLogsWithoutHead()
+    {
+        var baseline = PathOf(CheckIds.Baseline);
+        var copy = PathOf(CheckIds.ReleasedBaseline);
+        return UserFile.Holds(baseline, OutputKind.Any)
+            && UserFile.Holds(copy, OutputKind.Any)
+            && !UserFile.Holds(baseline, OutputKind.FrameworkLog)
+            && UserFile.Holds(copy, OutputKind.Unchanged(File.ReadAllBytes(baseline)));
+    }
+
+    private void AddHeads()
+    {
+        foreach (var path in FindLogs())
+        {
+            if (UserFile.FindRefusal(path, OutputKind.FrameworkLog) is not null)
+            {
+                var text = File.ReadAllBytes(path);
+                UserFile.Write(path, OutputKind.Unchanged(text), [.. Head, .. text]);
+            }
+        }
     }
 
     private void Append(string path, string text)
@@ -56,7 +110,7 @@ internal sealed class FrameworkLogs(string folder, TextWriter errors)
         }
 
         Directory.CreateDirectory(folder);
-        File.AppendAllText(path, text);
+        UserFile.Append(path, OutputKind.FrameworkLog, Head, Encoding.UTF8.GetBytes(text));
     }
 
     private void ChangeFiles(Action change)

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using MesosMock.Client.Files;
 
 namespace MesosMock.Server.Security;
 
@@ -20,8 +21,9 @@ internal static class AuthorityFiles
     private const int DaysLeftMin = 90;
 
     private static readonly TimeSpan LockTimeout = TimeSpan.FromSeconds(10);
-    private static readonly TimeSpan RenameTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan LockPause = TimeSpan.FromMilliseconds(20);
+
+    private static readonly OutputKind Certificate = new("a certificate of a mock", IsOwn);
 
     /// <summary>The key file: <c>mesosmock-ca-key.pem</c> for <c>mesosmock-ca.pem</c>.</summary>
     public static string KeyFileOf(string path) =>
@@ -96,58 +98,42 @@ internal static class AuthorityFiles
         }
     }
 
-    private static void ThrowIfForeign(string path) => ReadOwnOrThrow(path);
-
-    /// <summary>The text of a file that a mock wrote; empty if there is none.</summary>
     /// <exception cref="IOException">The file was not written by a mock.</exception>
-    private static string ReadOwnOrThrow(string path)
+    private static void ThrowIfForeign(string path)
     {
-        // Devices are checked for explicitly, since they look like empty files.
-        if (Directory.Exists(path) || IsDevice(path))
+        var refusal = StreamPaths.IsStream(path)
+            ? "this is not a file"
+            : UserFile.FindRefusal(path, Certificate);
+        if (refusal is not null)
         {
-            throw new IOException($"{path} is not a file");
+            throw new IOException($"{Path.GetFileName(path)}: {refusal}");
         }
-
-        if (!HasContent(path))
-        {
-            return "";
-        }
-
-        using var file = File.OpenRead(path);
-        return ReadOwnContent(file);
     }
 
-    private static string ReadOwnContent(FileStream file)
+    private static string ReadIfPresent(string path) =>
+        File.Exists(UserFile.TargetOf(path)) ? File.ReadAllText(path) : "";
+
+    private static string ReadAll(Stream file)
     {
+        file.Position = 0;
         using var reader = new StreamReader(file, leaveOpen: true);
-        var name = Path.GetFileName(file.Name);
-        if (file.CanSeek && file.Length <= FileBytesMax)
-        {
-            var text = reader.ReadToEnd();
-            if (text.Length == 0 || IsOwn(text))
-            {
-                return text;
-            }
-
-            if (IsCutShort(text))
-            {
-                throw new IOException(
-                    $"{name} is cut short, as after a crash; delete it to get a new authority");
-            }
-        }
-
-        throw new IOException($"{name} was not written by a mock, and stays as it is");
+        return reader.ReadToEnd();
     }
-
-    private static bool IsDevice(string path) =>
-        Path.GetDirectoryName(Path.GetFullPath(path)) == "/dev";
 
     private static bool IsCutShort(string text) =>
         text.StartsWith("-----BEGIN CERTIFICATE", StringComparison.Ordinal)
         && !text.Contains("-----END CERTIFICATE-----", StringComparison.Ordinal);
 
-    private static bool IsOwn(string text)
+    /// <exception cref="IOException">The file may be a mock's, but is incomplete.</exception>
+    private static bool IsOwn(Stream file)
     {
+        var text = file.Length <= FileBytesMax ? ReadAll(file) : "";
+        if (IsCutShort(text))
+        {
+            throw new IOException(
+                "the file is cut short, as after a crash; delete it to get a new authority");
+        }
+
         try
         {
             X509Certificate2Collection all = [];
@@ -160,80 +146,33 @@ internal static class AuthorityFiles
         }
     }
 
-    private static bool HasContent(string path) =>
-        new FileInfo(path) is { Exists: true, Length: > 0 };
-
     private static FileStream Lock(string path)
     {
+        var options = new FileStreamOptions { Share = FileShare.None, BufferSize = 0 };
+
+        // A key file that already has content is only read, so its folder may be read-only.
+        if (new FileInfo(path) is not { Exists: true, Length: > 0 })
+        {
+            options.Mode = FileMode.OpenOrCreate;
+            options.Access = FileAccess.ReadWrite;
+            if (!OperatingSystem.IsWindows())
+            {
+                options.UnixCreateMode = OutputKind.Private;
+            }
+        }
+
         var start = Stopwatch.GetTimestamp();
         while (true)
         {
             try
             {
-                // A key file that already has content is only read, so its folder may be read-only.
-                return HasContent(path)
-                    ? new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.None)
-                    : Open(path, FileMode.OpenOrCreate, isSecret: true);
+                // The content counts only under the lock, since another mock may be writing it.
+                return UserFile.Open(path, OutputKind.Any, options);
             }
             catch (IOException) when (
                 File.Exists(path) && Stopwatch.GetElapsedTime(start) < LockTimeout)
             {
                 // Another mock holds the lock on the key file, so wait and retry.
-                Thread.Sleep(LockPause);
-            }
-        }
-    }
-
-    private static FileStream Open(string path, FileMode mode, bool isSecret)
-    {
-        var options = new FileStreamOptions
-        {
-            Mode = mode,
-            Access = FileAccess.ReadWrite,
-            Share = FileShare.None,
-            BufferSize = 0,
-        };
-        if (isSecret && !OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        return new(path, options);
-    }
-
-    /// <summary>Replaces a file atomically, since clients may read it at any time.</summary>
-    private static void Replace(string path, string text, bool isSecret)
-    {
-        var draft = $"{path}.{RandomNumberGenerator.GetHexString(8)}";
-        try
-        {
-            using (var file = Open(draft, FileMode.CreateNew, isSecret))
-            {
-                file.Write(Encoding.ASCII.GetBytes(text));
-            }
-
-            Rename(draft, path);
-        }
-        finally
-        {
-            File.Delete(draft);
-        }
-    }
-
-    private static void Rename(string draft, string path)
-    {
-        var start = Stopwatch.GetTimestamp();
-        while (true)
-        {
-            try
-            {
-                File.Move(draft, path, overwrite: true);
-                return;
-            }
-            catch (Exception error) when (error is (IOException or UnauthorizedAccessException)
-                && Stopwatch.GetElapsedTime(start) < RenameTimeout)
-            {
-                // On Windows, a client or a virus scanner may hold either file for a moment.
                 Thread.Sleep(LockPause);
             }
         }
@@ -254,19 +193,17 @@ internal static class AuthorityFiles
 
     private static CertificateAuthority LoadAuthority(string path, FileStream keyFile)
     {
-        var text = ReadOwnContent(keyFile);
+        if (UserFile.FindRefusal(keyFile, Certificate) is { } refusal)
+        {
+            throw new IOException($"{Path.GetFileName(keyFile.Name)}: {refusal}");
+        }
+
+        var text = ReadAll(keyFile);
         var authority = text.Length == 0 ? CreateAuthority(keyFile) : ParseAuthority(path, text);
         var pem = CertificateAuthority.Export(authority.Certificate).Chain;
-        var written = ReadOwnOrThrow(path);
-        if (written.Length == 0 && File.Exists(path))
+        if (ReadIfPresent(path).ReplaceLineEndings("\n") != pem)
         {
-            // Write in place: the user created the file, maybe as a container mount, which a rename
-            // cannot replace.
-            File.WriteAllText(path, pem);
-        }
-        else if (written.ReplaceLineEndings("\n") != pem)
-        {
-            Replace(path, pem, isSecret: false);
+            UserFile.Write(path, Certificate, Encoding.ASCII.GetBytes(pem));
         }
 
         return authority;
@@ -287,8 +224,7 @@ internal static class AuthorityFiles
         {
             // Set the key file's permissions explicitly, since an empty file with other permissions
             // may have existed.
-            File.SetUnixFileMode(
-                keyFile.SafeFileHandle, UnixFileMode.UserRead | UnixFileMode.UserWrite);
+            File.SetUnixFileMode(keyFile.SafeFileHandle, OutputKind.Private);
         }
 
         try
@@ -309,7 +245,7 @@ internal static class AuthorityFiles
     private static X509Certificate2 LoadClient(
         string path, CertificateAuthority authority, X509Extension names)
     {
-        var kept = ReadWithKey(ReadOwnOrThrow(path));
+        var kept = ReadWithKey(ReadIfPresent(path));
         if (kept is not null
             && kept.Issuer == authority.Certificate.Subject
             && kept.NotAfter > DateTime.Now.AddDays(DaysLeftMin)
@@ -320,7 +256,8 @@ internal static class AuthorityFiles
 
         var client = authority.IssueForClients(names);
         var pem = CertificateAuthority.Export(client);
-        Replace(path, pem.Chain + pem.Key, isSecret: true);
+        var secret = Certificate with { Mode = OutputKind.Private };
+        UserFile.Write(path, secret, Encoding.ASCII.GetBytes(pem.Chain + pem.Key));
         return client;
     }
 }

@@ -24,6 +24,11 @@ internal sealed class AgentWorkDirectory(string root)
         }
 
         var id = Path.GetFileName(new FileInfo(Latest).LinkTarget);
+        if (id is null && File.Exists(Latest))
+        {
+            throw new IOException($"--work_dir: {Latest} is no link, and stays as it is");
+        }
+
         return new SavedAgentState(Directory.Exists(_agents), id);
     }
 
@@ -34,11 +39,5 @@ internal sealed class AgentWorkDirectory(string root)
         File.CreateSymbolicLink(Latest, folder.FullName);
     }
 
-    public void Forget()
-    {
-        if (Directory.Exists(_agents))
-        {
-            File.Delete(Latest);
-        }
-    }
+    public void Forget() => UserFile.DeleteLink(Latest);
 }

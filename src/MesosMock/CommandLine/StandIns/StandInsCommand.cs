@@ -9,7 +9,6 @@ namespace MesosMock.CommandLine;
 /// </summary>
 internal sealed class StandInsCommand
 {
-    private const string Head = "#!/bin/sh\n# Written by mesosmock stand-ins.\n";
     private const UnixFileMode ExecutableMode = (UnixFileMode)0b111_101_101; // rwxr-xr-x
     private const UnixFileMode PrivateMode = (UnixFileMode)0b111_000_000; // rwx------
 
@@ -185,7 +184,7 @@ internal sealed class StandInsCommand
             var command = name == DispatcherName
                 ? Dispatcher
                 : $"exec {string.Join(' ', words.Select(Quote))} \"$@\"";
-            var script = $"{Head}{command}\n";
+            var script = $"{OutputKind.StandInHead}{command}\n";
             var path = Path.Combine(folder, name);
             if (IsForeign(path))
             {
@@ -197,35 +196,14 @@ internal sealed class StandInsCommand
             // The script is made private if it sets an environment variable for tasks, which may be
             // a secret.
             var isPrivate = options.Contains(RealTaskFlags.EnvironmentName);
-            File.Delete(path);
-            using var file = new FileStream(path, new FileStreamOptions
-            {
-                Mode = FileMode.CreateNew,
-                Access = FileAccess.Write,
-                UnixCreateMode = isPrivate ? PrivateMode : ExecutableMode,
-            });
-            file.Write(Encoding.UTF8.GetBytes(script));
+            var kind = OutputKind.StandIn with { Mode = isPrivate ? PrivateMode : ExecutableMode };
+            UserFile.Write(path, kind, Encoding.UTF8.GetBytes(script));
         }
     }
 
-    /// <summary>Whether an existing file is not one of our stand-in scripts; their folder may hold
-    /// Mesos's real programs.</summary>
-    private static bool IsForeign(string path)
-    {
-        if (!Path.Exists(path))
-        {
-            return false;
-        }
-
-        if (Directory.Exists(path))
-        {
-            return true;
-        }
-
-        using var reader = File.OpenText(path);
-        var head = new char[Head.Length];
-        return new string(head, 0, reader.ReadBlock(head)) != Head;
-    }
+    /// <summary>The folder of the scripts may hold Mesos's real programs.</summary>
+    private static bool IsForeign(string path) =>
+        UserFile.FindRefusal(path, OutputKind.StandIn) is not null;
 
     private static string Quote(string word) =>
         $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";

@@ -40,7 +40,7 @@ internal sealed class ConfigurationWatcher : IDisposable
         _reload = reload;
 
         // A configuration from a pipe or a device is not watched, since it can be read only once.
-        if (!UserFile.IsDevice(_path))
+        if (!StreamPaths.IsStream(_path))
         {
             _polledStamp = FindStamp();
             _loadedStamp = _polledStamp;

@@ -69,7 +69,8 @@ internal sealed class SavedSettings(string path)
     {
         if (document.Text != before)
         {
-            UserFile.Write(path, TextFile.Encode(document.Text, bytes));
+            var edited = TextFile.Encode(document.Text, bytes);
+            UserFile.Write(path, OutputKind.Unchanged(bytes), edited);
         }
 
         foreach (var (key, value) in saved)

@@ -33,7 +33,7 @@ internal sealed class PlayableScenario(Scenario first, Func<LoadedScenario> load
     public string? Reload()
     {
         // A scenario from a pipe is not reloaded, since a pipe can be read only once.
-        if (UserFile.IsDevice(_scenario.File))
+        if (StreamPaths.IsStream(_scenario.File))
         {
             return null;
         }

@@ -61,8 +61,8 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         if (path is not null)
         {
             _writing.Wait();
-            Problem = UserFile.WriteReport(path, Page.Prepare());
-            lines.Add(Problem ?? SafeText.Of($"report: {path}"));
+            Problem = UserFile.WriteReport(path, OutputKind.HtmlReport, Page.Prepare());
+            lines.Add(SafeText.Of(Problem ?? $"report: {path}"));
         }
 
         if (_internalError is { } error)
@@ -126,7 +126,10 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
     {
         try
         {
-            Problem = UserFile.IsDevice(file) ? Problem : UserFile.WriteReport(file, write);
+            if (!StreamPaths.IsStream(file))
+            {
+                Problem = UserFile.WriteReport(file, OutputKind.HtmlReport, write);
+            }
         }
         catch (Exception error)
         {
