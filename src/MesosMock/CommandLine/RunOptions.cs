@@ -299,8 +299,11 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             return KeyLines.Check(ConfigurationLoader.Load(path, all, agents: null, readInput));
         }
 
-        var keys = ImportedConfiguration.KeysOf(state)
-            .Select(key => new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false));
+        var keys = ImportedConfiguration.KeysOf(state).Select(key =>
+            new FlagValue(key.Key, StateOption.Name, key.Value, IsNumber: false)
+            {
+                IsFallback = true,
+            });
         FlagValue[] values = [.. flags, .. keys, .. fallbacks];
         var agents = AgentGroups.Of(state.Agents, withIds: state.KeepsIds);
         var loaded = KeyLines.Check(ConfigurationLoader.Load(path, values, agents, readInput));

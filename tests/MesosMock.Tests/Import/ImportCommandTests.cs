@@ -177,6 +177,37 @@ public sealed class ImportCommandTests
                 .Select(agent => agent.ProcessId.Split('@')[1]));
     }
 
+    [Theory]
+    [InlineData("--from-state", "version", "1.9.0", "1.4.0")]
+    [InlineData("--from-state", "region", "own", "copied")]
+    [InlineData("--from-state", "zone", "own", "copied")]
+    [InlineData("--from-state", "allocation_interval", "7s", "3s")]
+    [InlineData("--from-state", "offer_timeout", "7s", "3s")]
+    [InlineData("--flags-from", "allocation_interval", "7s", "3s")]
+    [InlineData("--flags-from", "offer_timeout", "7s", "3s")]
+    public async Task A_stated_value_wins_over_a_copied_one(
+        string option, string key, string stated, string copied)
+    {
+        using var state = new TemporaryFile("""
+            {"version": "1.4.0", "slaves": [{"hostname": "a"}],
+             "domain": {"fault_domain": {"region": {"name": "copied"}, "zone": {"name": "copied"}}},
+             "flags": {"allocation_interval": "3secs", "offer_timeout": "3secs"}}
+            """);
+        using var configuration = new TemporaryFile($"master.{key} = '{stated}'");
+
+        var withFile = await ReadAsync("-c", configuration.Path, option, state.Path);
+        var withoutFile = await ReadAsync(option, state.Path);
+
+        Assert.Equal(($"\"{stated}\"", $"\"{copied}\""), (withFile, withoutFile));
+
+        async Task<string> ReadAsync(params string[] arguments)
+        {
+            var answer = await CommandLineHarness.InvokeAsync(arguments);
+            Assert.True(answer.Started is not null, answer.Error);
+            return answer.Started.Rows.Single(row => row.Path == $"master.{key}").Value;
+        }
+    }
+
     [Fact]
     public async Task Agents_of_a_saved_state_replace_those_of_the_configuration()
     {
