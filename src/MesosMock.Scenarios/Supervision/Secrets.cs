@@ -99,14 +99,8 @@ internal sealed partial class Secrets
         var previous = "";
         foreach (var word in command)
         {
-            Part[] parts = [.. FindInArgument(previous, word), .. FindKnown(word)];
-            if (parts is [] && word.EndsWith(Mask, StringComparison.Ordinal) && !word.Contains(' '))
-            {
-                // An earlier run has masked a variable's value here.
-                hidden.Add((word == Mask ? $"the argument after {previous}" : word, Mask));
-            }
-
-            var merged = Merge(parts);
+            var found = FindInArgument(previous, word).Concat(FindKnown(word));
+            var merged = Merge([.. found, .. FindMasks(previous, word)]);
             hidden.AddRange(merged.Select(part => (part.Name, word[part.Start..part.End])));
             words.Add(Replace(word, merged));
             previous = word;
@@ -184,6 +178,12 @@ internal sealed partial class Secrets
             select new Part(name.Value, start, word.Length);
         return toEnd.Concat(FindByPlace(word));
     }
+
+    /// <summary>Finds the masks of a pasted command, even where no name tells of a secret.
+    /// </summary>
+    private static IEnumerable<Part> FindMasks(string previous, string word) => word == Mask
+        ? [new($"the argument after {previous}", 0, word.Length)]
+        : MaskedOption().Matches(word).Select(PartOf);
 
     /// <summary>Finds secrets in a script, a connection string, a URL, JSON or a header.</summary>
     private static IEnumerable<Part> FindByPlace(string text)
@@ -359,6 +359,9 @@ internal sealed partial class Secrets
         $@"(?<!\S)(?<name>-u|--(proxy-)?user)[ =]*({Quoted}|{Unquoted})",
         RegexOptions.ExplicitCapture)]
     private static partial Regex UserOption();
+
+    [GeneratedRegex(@"(?<!\S)(?<name>--?\w[\w-]*)[ =]?['""]?(?<value>\*\*\*)(?!\*)")]
+    private static partial Regex MaskedOption();
 
     // Matches user:password, but not a URL, a path of Windows, the ids 0:0 or a port's placeholder.
     [GeneratedRegex($@"^(?![0-9]+:[0-9]+\z)[^\s:/$]+:(?!//|\\|{Placeholder})")]

@@ -1,5 +1,3 @@
-using MesosMock.Scenarios.Supervision;
-
 namespace MesosMock.Tests.CommandLine;
 
 /// <summary>Tests what is masked in commands and in output, and what stays.</summary>
@@ -71,14 +69,16 @@ public sealed class SecretsTests
     public void Output_waits_only_where_a_secret_may_begin(string text, string complete) =>
         Assert.Equal(complete, text[.._secrets.CountComplete(text)]);
 
-    [Fact]
-    public async Task A_pasted_probe_that_still_has_a_mask_is_refused()
+    [Theory]
+    [InlineData("curl https://***@localhost", "https://")]
+    [InlineData("curl -u *** localhost", "-u")]
+    [InlineData("mysql -p***", "-p")]
+    public async Task A_pasted_probe_that_still_has_a_mask_is_refused(string probe, string name)
     {
-        var (code, _, errors, _) = await CommandLineHarness.InvokeAsync(
-            ["--probe", "curl https://***@localhost", "--", "dotnet"]);
+        var (code, _, errors, _) =
+            await CommandLineHarness.InvokeAsync(["--probe", probe, "--", "dotnet"]);
 
         Assert.Equal(
-            (ExitCodes.Usage, "--probe: replace *** with the secret of https://\n"),
-            (code, errors));
+            (ExitCodes.Usage, $"--probe: replace *** with the secret of {name}\n"), (code, errors));
     }
 }
