@@ -284,10 +284,12 @@ internal static class UserFile
         {
             return new(draft, OptionsOf(FileMode.CreateNew, permissions));
         }
-        catch (Exception error) when (
-            error is (IOException or UnauthorizedAccessException) && File.Exists(path))
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return null;
+            // The error names the draft, which the user does not know.
+            return File.Exists(path)
+                ? null
+                : throw new IOException(FindProblem(path, kind) ?? error.Message, error);
         }
     }
 

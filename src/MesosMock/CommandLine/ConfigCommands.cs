@@ -106,7 +106,11 @@ internal static class ConfigCommands
             return ExitCodes.Usage;
         }
 
-        context.Output.WriteLine($"{path}: written");
+        if (!StreamPaths.IsStream(path))
+        {
+            context.Output.WriteLine($"{path}: written");
+        }
+
         return ExitCodes.Good;
     }
 

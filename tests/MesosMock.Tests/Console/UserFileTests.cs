@@ -64,6 +64,15 @@ public sealed class UserFileTests : IDisposable
     }
 
     [Fact]
+    public void An_error_does_not_name_the_draft()
+    {
+        var error = Assert.Throws<IOException>(
+            () => UserFile.Write(_folder.PathOf("missing/file"), OutputKind.Empty, "text"u8));
+
+        Assert.Equal("the folder does not exist", error.Message);
+    }
+
+    [Fact]
     public void A_file_that_has_changed_since_it_was_read_is_neither_replaced_nor_deleted()
     {
         var read = OutputKind.Unchanged("a = 1"u8.ToArray());
