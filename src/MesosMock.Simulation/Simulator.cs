@@ -38,6 +38,7 @@ internal sealed class Simulator
         StatusUpdateManager = new(this);
         TaskLifecycle = new(this);
         TaskKills = new(this);
+        MissingCapabilities = new(options);
         TaskRules = new(options);
         ExecutorRules = new(options);
         TaskChecks = new(this);
@@ -185,6 +186,8 @@ internal sealed class Simulator
     public ResourcePressure ResourcePressure { get; }
 
     public SettingOverrides SettingOverrides { get; }
+
+    public MissingCapabilities MissingCapabilities { get; }
 
     public JournalWriter Journal { get; }
 

@@ -267,7 +267,7 @@ internal static class RecordJson
     /// The version of the cluster's behaviour for the same commands. It increases with each release
     /// that corrects something, because older records cannot have the same digests then.
     /// </summary>
-    public const int BehaviourVersion = 11;
+    public const int BehaviourVersion = 12;
 
     /// <summary>The last version with <see cref="ClusterOptions.IsOfOlderRecord"/>.</summary>
     public const int OlderBehaviourVersion = 5;

@@ -22,7 +22,7 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         }
 
         simulator.Executors.SendPlannedMessage(task, report);
-        var status = DrainUpdates.Apply(task, report);
+        var status = DrainUpdates.Apply(task, report, simulator);
         task.LastReport = TaskTable.WithoutData(status);
         task.Agent.Counters?.Count(status, task);
         if (status.State.IsTerminal())
@@ -315,9 +315,10 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
 /// </summary>
 internal static class DrainUpdates
 {
-    public static TaskStatusInfo Apply(ClusterTask task, TaskStatusInfo status)
+    public static TaskStatusInfo Apply(ClusterTask task, TaskStatusInfo status, Simulator simulator)
     {
         if (task.Agent.DrainKnownToAgent is not { } drain
+            || simulator.MissingCapabilities.LacksDraining
             || status.State is not (TaskState.Killing or TaskState.Killed))
         {
             return status;

@@ -30,7 +30,7 @@ internal sealed class FrameworkRegistration(Simulator simulator)
             return;
         }
 
-        var subscribe = call.Subscribe!; // validated before it got here
+        var subscribe = simulator.MissingCapabilities.Read(call.Subscribe!); // validated before
         var info = subscribe.FrameworkInfo;
         var id = string.IsNullOrEmpty(info.Id?.Value) ? null : info.Id;
         simulator.Metrics.Count(id is null

@@ -38,6 +38,15 @@ internal static class MesosVersions
     public static Repeated<AgentInfoCapability> AgentCapabilitiesOf(ClusterOptions options) =>
         [.. KnownTo(options, OfAgents)];
 
+    public static bool Has(ClusterOptions options, MasterInfoCapabilityType type) =>
+        KnownTo(options, OfMasters).Any(capability => capability.Type == type);
+
+    public static bool Has(ClusterOptions options, AgentInfoCapabilityType type) =>
+        KnownTo(options, OfAgents).Any(capability => capability.Type == type);
+
+    public static bool IsBefore(ClusterOptions options, Version version) =>
+        Parse(options.Version) < version;
+
     /// <summary>Whether this version still has the endpoint names that end in <c>.json</c>
     /// (removed in 1.8.0, see Mesos CHANGELOG).</summary>
     public static bool HasOldNames(string version) => Parse(version) < new Version(1, 8);

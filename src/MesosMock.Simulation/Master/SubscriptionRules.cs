@@ -28,7 +28,9 @@ internal static class SubscriptionRules
             return refusal;
         }
 
-        if (RefuseByFlags(simulator.Options, info) is { } error)
+        var error = simulator.MissingCapabilities.RefuseRoles(info)
+            ?? RefuseByFlags(simulator.Options, info);
+        if (error is not null)
         {
             return MasterRefusal.FromError(error);
         }

@@ -81,6 +81,12 @@ internal static class ReconfigureAgents
     /// be rebooted.</summary>
     private static ActionSentence? RefuseRestart(Agent agent, ActionContext context)
     {
+        if (StartOf(context).IsAdditive && context.Simulator.MissingCapabilities.LacksAgentUpdate)
+        {
+            return $"Mesos {context.Simulator.Options.Version} lacks AGENT_UPDATE, "
+                + $"which the policy {Additive} needs";
+        }
+
         var startsAfresh = context.Arguments.Flag(Reboot) || context.Arguments.Flag(NewId);
         return agent.IsReachable || startsAfresh
             ? AgentRefusals.OfStart(agent, context)

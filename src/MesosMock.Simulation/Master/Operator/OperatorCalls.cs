@@ -17,6 +17,11 @@ internal static class OperatorCalls
             return LeaderElection.Refusal;
         }
 
+        if (simulator.MissingCapabilities.Refuse(call.Type) is { } refusal)
+        {
+            return refusal;
+        }
+
         if (OperatorCallValidation.Validate(call) is { } problem)
         {
             return CallReply.BadRequest(OperatorCallValidation.Prefix + problem);

@@ -12,6 +12,7 @@ internal static class AcceptHandler
 {
     public static void Handle(AcceptCall call, Framework framework, Simulator simulator)
     {
+        call = simulator.MissingCapabilities.Read(call);
         CountLaunches(call.Operations, simulator);
         var offers = new List<Offer>(call.OfferIds.Count);
         var invalid = OfferList.ReadInto(offers, call.OfferIds, framework, simulator)
@@ -94,7 +95,7 @@ internal static class AcceptHandler
             {
                 Refuse(operation, malformed, grant, simulator);
             }
-            else
+            else if (!simulator.MissingCapabilities.TryDrop(operation, grant.Framework, simulator))
             {
                 wellFormed.Add(operation);
             }
