@@ -19,6 +19,7 @@ public sealed class Cluster
         AgentArrivals.AddGroups(options.Agents, _simulator);
         _simulator.Allocator.Start();
         _simulator.ResourcePressure.Start();
+        _simulator.SettingOverrides.ScheduleServiceDraws();
         _simulator.FailureSources.OnConfigured();
         _simulator.Faults.Reconfigure(options.Faults);
         _simulator.AgentProcesses.Report();
@@ -173,14 +174,12 @@ public sealed class Cluster
             : null;
 
     /// <summary>For each action line, why it would be refused now; null if it would run.</summary>
-    internal IReadOnlyList<ActionRefusal?> FindRefusals(
-        IReadOnlyList<string> lines, bool isTyped = true) =>
-        _simulator.Actions.Check(KeyActions.ChooseToCheck(lines, isTyped, _simulator));
+    internal IReadOnlyList<ActionRefusal?> FindRefusals(IReadOnlyList<string> lines) =>
+        _simulator.Actions.Check(lines);
 
     /// <summary>For each action line, what it would do; null where that is not certain.</summary>
-    internal IReadOnlyList<ActionSentence?> Forecast(
-        IReadOnlyList<string> lines, bool isTyped = true) =>
-        _simulator.Actions.Forecast(KeyActions.ChooseToCheck(lines, isTyped, _simulator));
+    internal IReadOnlyList<ActionSentence?> Forecast(IReadOnlyList<string> lines) =>
+        _simulator.Actions.Forecast(lines);
 
     private static CallReply Ok(ReplyContent content) => CallReply.Done with { Content = content };
 

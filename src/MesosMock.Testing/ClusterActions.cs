@@ -169,8 +169,8 @@ public sealed class RatioActions
         return _control.ActAsync("ratio set", parameters, cancellationToken);
     }
 
-    /// <summary>Changes a task failure ratio, and also applies it to long-running tasks that have
-    /// already started.</summary>
+    /// <summary>Changes a ratio of tasks, which then hits the running services at another interval
+    /// than every 10 s.</summary>
     /// <param name="key">The ratio, such as <c>task_failed</c>.</param>
     /// <param name="value">The share of the running services that ends each time, 0 to 1.</param>
     /// <param name="every">Simulated time between two rounds; the first is at once.</param>

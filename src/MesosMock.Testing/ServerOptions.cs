@@ -135,6 +135,11 @@ internal static class ServerOptions
         }
 
         cluster = options.Configure?.Invoke(cluster) ?? cluster;
+        if (cluster.Resources.NeedsFiniteCapacity())
+        {
+            cluster = cluster with { Capacity = CapacityMode.Finite };
+        }
+
         foreach (var group in cluster.Agents)
         {
             Check(group);

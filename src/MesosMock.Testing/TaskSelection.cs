@@ -10,7 +10,8 @@ public sealed class TaskSelection : Selection<TaskSelection>
         : base(control, "task", matches) => _expectations = expectations;
 
     /// <summary>
-    /// Sends a status update with the given state; a terminal state ends the task.
+    /// Sends a status update with the given state; a terminal state ends the task. As from Mesos, a
+    /// framework without PARTITION_AWARE gets TASK_LOST in place of a state of that capability.
     /// </summary>
     /// <param name="state">The state.</param>
     /// <param name="reason">
@@ -51,18 +52,18 @@ public sealed class TaskSelection : Selection<TaskSelection>
             new() { { "state", EnumNames<TaskState>.Name(state) }, { "after", after } },
             cancellationToken);
 
-    /// <summary>Sends the given state as Mesos would: a framework without PARTITION_AWARE gets
-    /// TASK_LOST in place of a state of that capability.</summary>
+    /// <summary>Sends the given state even to a framework that lacks its capability, which Mesos
+    /// never does. If that framework does not recover, the verdict is unclear.</summary>
     /// <param name="state">The state.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
-    public Task<ActionReport> ForceByCapabilitiesAsync(
+    public Task<ActionReport> ForceIgnoringCapabilitiesAsync(
         TaskState state, CancellationToken cancellationToken = default) =>
         ActAsync(
             "tasks force",
             new()
             {
                 { "state", EnumNames<TaskState>.Name(state) },
-                { "follow-capabilities", true },
+                { "follow-capabilities", "false" },
             },
             cancellationToken);
 

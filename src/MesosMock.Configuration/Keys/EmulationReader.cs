@@ -5,6 +5,9 @@ namespace MesosMock.Configuration.Keys;
 /// <summary>Reads <c>[emulation]</c>: the behaviour of tasks, agents and resources.</summary>
 internal static class EmulationReader
 {
+    private static readonly OptionType<int> Count =
+        OptionTypes.Integer(0, EmulationSetting.CountMax);
+
     public static ClusterOptions Read(SectionReader section, ClusterOptions cluster)
     {
         var requiresAcknowledgement = section.Read(
@@ -19,6 +22,27 @@ internal static class EmulationReader
             Resources = ReadResources(
                 section.Section("resources"), cluster.Resources, cluster.Capacity),
         };
+    }
+
+    /// <summary>Whether the table takes resources away, which makes finite capacity the default.
+    /// <see cref="Read"/> reports its mistakes later.</summary>
+    public static bool NeedsFiniteCapacity(TomlValue? emulation)
+    {
+        var table = (emulation as TomlTable)?.Find("resources")?.Value as TomlTable;
+        var options = new ResourceEmulationOptions
+        {
+            RatioLost = Peek("ratio_lost", OptionTypes.Ratio),
+            Competitors = Peek("competitors", Count),
+        };
+        return options.NeedsFiniteCapacity();
+
+        T Peek<T>(string key, OptionType<T> type)
+            where T : struct
+        {
+            return table?.Find(key) is { } entry && type.Convert(entry.Value, out var value) is null
+                ? value
+                : default;
+        }
     }
 
     /// <summary>Reports mutually exclusive ratios whose sum exceeds 1.</summary>
@@ -83,20 +107,19 @@ internal static class EmulationReader
         SectionReader section, ResourceEmulationOptions defaults, CapacityMode capacity)
     {
         var amount = OptionTypes.Number(0, EmulationSetting.AmountMax);
-        var count = OptionTypes.Integer(0, EmulationSetting.CountMax);
         var options = new ResourceEmulationOptions
         {
             RatioLost = section.Read("ratio_lost", defaults.RatioLost, OptionTypes.Ratio),
             Interval = section.Read("interval", defaults.Interval, OptionTypes.Interval),
             DelayReturn = section.Read(
                 "delay_return", defaults.DelayReturn, OptionTypes.Distribution),
-            Competitors = section.Read("competitors", defaults.Competitors, count),
+            Competitors = section.Read("competitors", defaults.Competitors, Count),
             CompetitorCpus = section.Read("competitor_cpus", defaults.CompetitorCpus, amount),
             CompetitorMem = section.Read("competitor_mem", defaults.CompetitorMem, amount),
         };
-        if (capacity == CapacityMode.Infinite && options != defaults)
+        if (capacity == CapacityMode.Infinite && options.NeedsFiniteCapacity())
         {
-            section.Warning("has no effect without capacity = \"finite\" in [mesos]");
+            section.Warning("has no effect with capacity = \"infinite\" in [mesos]");
         }
 
         return options;

@@ -115,7 +115,7 @@ internal static class SettingsReader
         server = TlsReader.Read(root.Section("tls"), server);
 
         var cluster = server.Cluster;
-        if (agents is not null)
+        if (agents is not null || EmulationReader.NeedsFiniteCapacity(root.Find("emulation")))
         {
             // A cluster imported from a saved state gets finite capacity, like the real cluster.
             cluster = cluster with { Capacity = CapacityMode.Finite };
@@ -153,7 +153,7 @@ internal static class SettingsReader
             cluster = cluster with { TaskRules = [.. cluster.TaskRules, RunTimes.RuleOf(time)] };
         }
 
-        cluster = isLikeMesos ? KeepTasksRunning(root, cluster) : cluster;
+        cluster = isLikeMesos ? cluster.KeepingTasksRunning() : cluster;
         CheckCounts(root, cluster);
         server = ReadControl(root.Section("control"), server with { Cluster = cluster });
         server = ReadJournal(root.Section("journal"), server);
@@ -161,19 +161,6 @@ internal static class SettingsReader
         var console = ReadConsole(root.Section("console"), root.Section("keys"));
         root.Finish();
         return new() { Server = server, Log = log, Console = console };
-    }
-
-    private static ClusterOptions KeepTasksRunning(SectionReader root, ClusterOptions cluster)
-    {
-        if (cluster.TaskState.NeedsRunTimes() && cluster.TaskRules.Count == 0)
-        {
-            root.Warning(
-                LikeMesosKey,
-                "simulated tasks keep running, so ratios such as ratio_task_failed have no effect "
-                    + $"on them; give {RunTimes.Flag} 10s, or set {RunTimes.Key}");
-        }
-
-        return cluster.KeepingTasksRunning();
     }
 
     private static string? FindIgnoredRuleProblem(string ruleAtFramework)

@@ -366,7 +366,7 @@ internal sealed class ConsoleContext(TimeProvider time)
 
         var question = createQuestion(Accept);
         Open(question);
-        Send(new Intent.Check([act.Line], WithdrawIfRefused, ShowEffect) { IsTyped = act.IsTyped });
+        Send(new Intent.Check([act.Line], WithdrawIfRefused, ShowEffect));
 
         void Accept() => SendAction(act, request);
 

@@ -18,11 +18,7 @@ internal abstract record Intent
     public sealed record Check(
         IReadOnlyList<string> Lines,
         Action<IReadOnlyList<ActionRefusal?>> TakeRefusals,
-        Action<IReadOnlyList<ActionSentence?>>? TakeEffects = null) : Intent
-    {
-        /// <inheritdoc cref="Act.IsTyped"/>
-        public bool IsTyped { get; init; }
-    }
+        Action<IReadOnlyList<ActionSentence?>>? TakeEffects = null) : Intent;
 
     /// <summary>Read a real task's output; null if the task has no sandbox.</summary>
     public sealed record ReadOutput(TaskView Task, Action<TaskOutput?> Take) : Intent;

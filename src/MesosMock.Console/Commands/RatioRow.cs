@@ -106,8 +106,8 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
         var jobs = state == TaskState.Dropped ? "launches" : "jobs";
         return new(
             key, $"ratio of tasks that get TASK_{name}",
-            $"This ratio of the {jobs} gets TASK_{name}. The running services get it in "
-                + $"the same ratio, at once and every {ServiceRatio.UsualInterval}.")
+            $"This ratio of the {jobs} gets TASK_{name}. The running services get it in the same "
+                + $"ratio, at once and every {DurationText.Format(ServiceDraws.DefaultInterval)}.")
         {
             State = state,
             ShortName = name,
@@ -154,7 +154,7 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
         new("follow_capabilities",
             "whether a lack of PARTITION_AWARE means LOST",
             "If this is on, a framework without PARTITION_AWARE gets LOST in place of DROPPED, "
-                + "GONE and UNREACHABLE from ratios and keys, as from a real master."),
+                + "GONE and UNREACHABLE from ratios, as from a real master."),
     ];
 
     private static RatioRow[] ResourceRows() =>

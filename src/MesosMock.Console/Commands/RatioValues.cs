@@ -13,9 +13,6 @@ internal sealed class RatioValues(TimeProvider time)
     private readonly Dictionary<string, RatioValue> _values = [];
     private readonly HashSet<RatioRow> _locked = [];
 
-    // The ratios whose interval for services the user has deleted.
-    private readonly HashSet<RatioRow> _sparingServices = [];
-
     // The values that the ratios had before the user began to edit the selected row.
     private readonly Dictionary<string, RatioValue> _valuesBeforeEdit = [];
     private ClusterView? _view;
@@ -92,24 +89,13 @@ internal sealed class RatioValues(TimeProvider time)
         return null;
     }
 
-    /// <summary>How often a ratio ends running services; empty if it does not, and null if it
-    /// cannot.</summary>
-    public string? IntervalOf(RatioRow row)
-    {
-        if (_view?.ServiceRatios.FirstOrDefault(ratio => ratio.Name == row.Key) is not { } found)
-        {
-            return null;
-        }
+    /// <summary>How often a ratio hits running services now; empty if it does not.</summary>
+    public string ActiveIntervalOf(RatioRow row) => TextOf(FindServiceRatio(row)?.Every);
 
-        return found.Every is { } every ? DurationText.Format(every) : "";
-    }
-
-    /// <summary>The interval that an edit gives a ratio; empty for none, and null if the ratio
-    /// cannot end services. Without one, a framework of services would notice nothing.</summary>
-    public string? ProposeInterval(RatioRow row) =>
-        IntervalOf(row) is "" && !_sparingServices.Contains(row)
-            ? ServiceRatio.UsualInterval
-            : IntervalOf(row);
+    /// <summary>How often a ratio hits running services after an edit; empty if it does not, and
+    /// null if it cannot.</summary>
+    public string? IntervalOf(RatioRow row) =>
+        FindServiceRatio(row) is { } found ? TextOf(found.Kept) : null;
 
     /// <summary>The permanent value that a ratio gets when its temporary value expires.</summary>
     public string LastingOf(RatioRow row) =>
@@ -183,7 +169,7 @@ internal sealed class RatioValues(TimeProvider time)
 
         context.Remark = fitting < value ? $"limited to what was left; {hint}" : "";
         var share = ToShare(fitting);
-        if (share != _values[row.Key] || AddsServices(row, fitting))
+        if (share != _values[row.Key])
         {
             Act([(row, share)], context);
         }
@@ -191,9 +177,7 @@ internal sealed class RatioValues(TimeProvider time)
 
     public void Set(IEnumerable<(RatioRow Row, int Value)> values, ConsoleContext context)
     {
-        var changed = values
-            .Where(one => one.Value != WholeOf(one.Row) || AddsServices(one.Row, one.Value))
-            .ToArray();
+        var changed = values.Where(one => one.Value != WholeOf(one.Row)).ToArray();
         if (changed.Length == 0)
         {
             context.Notify("no change", Tone.Lost);
@@ -221,9 +205,11 @@ internal sealed class RatioValues(TimeProvider time)
         }
     }
 
-    /// <summary>Whether a ratio has spared the services so far, and would hit them now.</summary>
-    private bool AddsServices(RatioRow row, int value) =>
-        value > 0 && ProposeInterval(row) != IntervalOf(row);
+    private static string TextOf(TimeSpan? interval) =>
+        interval is { } every ? DurationText.Format(every) : "";
+
+    private ServiceRatio? FindServiceRatio(RatioRow row) =>
+        _view?.ServiceRatios.FirstOrDefault(ratio => ratio.Name == row.Key);
 
     private void SetFromText(
         RatioRow row, string text, string span, string every, ConsoleContext context)
@@ -237,16 +223,7 @@ internal sealed class RatioValues(TimeProvider time)
             }
 
             var value = (int)Math.Round(share * Whole);
-            if (every is "")
-            {
-                _sparingServices.Add(row);
-            }
-            else
-            {
-                _sparingServices.Remove(row);
-            }
-
-            if (span.Length == 0 && every == (ProposeInterval(row) ?? ""))
+            if (span.Length == 0 && every == (IntervalOf(row) ?? ""))
             {
                 Set(row, value, context);
                 return;
@@ -270,11 +247,19 @@ internal sealed class RatioValues(TimeProvider time)
         }
 
         _valuesBeforeEdit.TryAdd(row.Key, _values[row.Key]);
-        context.Act(line + EveryOption(every));
+        context.Act(line + EveryOption(row, every));
     }
 
-    private static string EveryOption(string? every) =>
-        string.IsNullOrEmpty(every) ? "" : $" --every {ActionLexer.Quote(every)}";
+    /// <summary>The option for an interval as the form has it; empty for the usual one.</summary>
+    private string EveryOption(RatioRow row, string? every)
+    {
+        if (every is null || FindServiceRatio(row) is not { } ratio || every == TextOf(ratio.Usual))
+        {
+            return "";
+        }
+
+        return $" --every {ActionLexer.Quote(every is "" ? ParameterValues.Never : every)}";
+    }
 
     private static RatioValue.Share ToShare(int value) => new(value / (double)Whole);
 
@@ -316,9 +301,9 @@ internal sealed class RatioValues(TimeProvider time)
         var pairs = changes.Select(
             change => KeyValuePair.Create(change.Row.Key, change.Value.ToString()));
         var hitting = changes.Where(change => change.Value is RatioValue.Share { Value: > 0 });
-        var interval = hitting.Select(change => ProposeInterval(change.Row))
-            .FirstOrDefault(one => !string.IsNullOrEmpty(one));
+        var keptInterval = hitting.Select(change => EveryOption(change.Row, IntervalOf(change.Row)))
+            .FirstOrDefault(option => option is not "");
         var line = ActionRequest.ToLine("ratio set", targets: null, pairs);
-        context.Act(line + EveryOption(interval));
+        context.Act(line + keptInterval);
     }
 }

@@ -442,16 +442,10 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         }
 
         Context.SuggestingStory = story.Sequence;
-        var line = new TextLine()
+        return new TextLine()
             .Add(Tone.Changing, $"  {suggestion.Reason}; ").Add(Tone.Text, "press ")
             .Add(Tone.Key, app.KeyOf(GlobalKeys.Suggested))
-            .Add(Tone.Text, $" to {suggestion.Text}");
-        if (story.LacksRunTime)
-        {
-            line.Add(", or ").Add(Tone.Key, app.KeyOf(ExpectationKeys.Name))
-                .Add(Tone.Text, " to let the tasks finish");
-        }
-
-        return line.Finish();
+            .Add(Tone.Text, $" to {suggestion.Text}")
+            .Finish();
     }
 }

@@ -215,7 +215,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         var span = $"such as 30s or 5m, then back to {_values.LastingOf(row)}";
         List<FormField> fields =
             [CreateValueField(row, value), new("duration (empty: no end)", span, duration)];
-        if (_values.ProposeInterval(row) is { } every)
+        if (_values.IntervalOf(row) is { } every)
         {
             var help = "how often the ratio also hits the running services; empty: only jobs";
             fields.Add(new("repeat on services every", help, every));
@@ -279,7 +279,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
             line.Add(Tone.Changing, $"{SpanText.Countdown(held.Until - view.Now)} left, then ")
                 .Add(SettingText.TextOf(held.Lasting));
         }
-        else if (_values.IntervalOf(row) is { Length: > 0 } ofServices)
+        else if (_values.ActiveIntervalOf(row) is { Length: > 0 } ofServices)
         {
             line.Add(Tone.Text, $"all tasks, every {ofServices}");
         }
@@ -296,7 +296,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     private string SubjectOf(RatioRow row) => EmulationSettings.Find(row.Key) switch
     {
-        _ when _values.ProposeInterval(row) is { Length: > 0 } => "all tasks",
+        _ when _values.IntervalOf(row) is { Length: > 0 } => "all tasks",
         _ when row.Whole is not "" => row.Whole,
         { IsOfAgents: true } => "agents",
         { IsOfResources: true } => "resources",

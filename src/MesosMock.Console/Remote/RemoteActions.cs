@@ -50,13 +50,13 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
     }
 
     public async Task<RemoteLineChecks> CheckAsync(
-        IReadOnlyList<string> lines, bool isTyped, CancellationToken cancellation)
+        IReadOnlyList<string> lines, CancellationToken cancellation)
     {
         try
         {
             string[] spelled = [.. lines.Select(Spell)];
             var checks =
-                await control.ExamineAsync(spelled, isTyped, cancellation).ConfigureAwait(false);
+                await control.ExamineAsync(spelled, cancellation).ConfigureAwait(false);
             if (checks.Reasons is null)
             {
                 throw new JsonException("no reasons");

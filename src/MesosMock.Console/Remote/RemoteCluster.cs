@@ -98,15 +98,15 @@ internal sealed class RemoteCluster
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        FindRefusals(lines, isTyped: true, all => take([.. all.Select(one => one?.Message)]));
+        FindRefusals(lines, all => take([.. all.Select(one => one?.Message)]));
 
     public void FindRefusals(
-        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionRefusal?>> take) =>
-        Post(() => _actions.CheckAsync(lines, isTyped, _stop.Token), all => take(all.Refusals));
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
+        Post(() => _actions.CheckAsync(lines, _stop.Token), all => take(all.Refusals));
 
     public void Forecast(
-        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionSentence?>> take) =>
-        Post(() => _actions.CheckAsync(lines, isTyped, _stop.Token), all => take(all.Forecasts));
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take) =>
+        Post(() => _actions.CheckAsync(lines, _stop.Token), all => take(all.Forecasts));
 
     public void Act(string line, Action<CallReply> take) =>
         Post(() => _actions.ActAsync(line, isTyped: true, _stop.Token), take);

@@ -557,10 +557,10 @@ internal sealed class ConsoleHost : IDisposable
             return;
         }
 
-        actions.FindRefusals(check.Lines, check.IsTyped, OnConsoleThread(check.TakeRefusals));
+        actions.FindRefusals(check.Lines, OnConsoleThread(check.TakeRefusals));
         if (check.TakeEffects is { } take)
         {
-            actions.Forecast(check.Lines, check.IsTyped, OnConsoleThread(take));
+            actions.Forecast(check.Lines, OnConsoleThread(take));
         }
     }
 

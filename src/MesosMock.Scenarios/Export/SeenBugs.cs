@@ -32,6 +32,7 @@ internal sealed class SeenBugs
     private readonly Instant? _frameworkLeftAt;
     private readonly TimeSpan _timeout;
     private readonly bool _wasTimePaused;
+    private readonly IReadOnlyList<ServiceRatio> _serviceRatios;
 
     /// <param name="steps">The actions of the run.</param>
     /// <param name="run">The run's journal.</param>
@@ -42,6 +43,7 @@ internal sealed class SeenBugs
         StepList steps, PastRun run, ClusterView view, ExportScope scope, TimeSpan timeout)
     {
         _timeout = timeout;
+        _serviceRatios = view.ServiceRatios;
         _wasTimePaused = run.Actions.Any(action => action.Name == "time pause");
         var isPart = !scope.IsWholeRun;
         _steps = steps;
@@ -189,7 +191,7 @@ internal sealed class SeenBugs
     {
         // Expect no recovery while the step keeps failing service tasks, since even a correct
         // framework is not steady then.
-        if (EndsServices(step) || FindLasting(step) is not { } problem)
+        if (RatioOf(step) is not null || FindLasting(step) is not { } problem)
         {
             return null;
         }
@@ -216,22 +218,18 @@ internal sealed class SeenBugs
             : problem with { From = from, Length = length };
     }
 
-    private static bool EndsServices(WrittenStep step) =>
-        SetRatios.AppliesToServices(step.Action.Parsed);
-
     /// <summary>An exported ratio that would keep terminating long-running tasks; null for
     /// none.</summary>
     private Doubt? FindServiceRatio()
     {
-        var step = _written.LastOrDefault(EndsServices);
-        if (step is null || _steps.IsEnded(step))
-        {
-            return null;
-        }
-
-        var (name, _) = step.Action.Parsed.Pairs[0];
-        return Doubt.OfRatio(name);
+        var step = _written.LastOrDefault(one => RatioOf(one) is not null);
+        return step is not null && !_steps.IsEnded(step) && RatioOf(step) is { } name
+            ? Doubt.OfRatio(name)
+            : null;
     }
+
+    private string? RatioOf(WrittenStep step) =>
+        SetRatios.FindServiceRatio(step.Action.Parsed, _serviceRatios);
 
     private static bool IsObstacle(Doubt? doubt) => doubt?.Kind
         is DoubtKind.NoRoom or DoubtKind.NoOffers or DoubtKind.NoLeader or DoubtKind.FaultActive;

@@ -247,7 +247,7 @@ internal sealed class Watch(
         var subject = run.Subject;
         if (subject.Problem is { Kind: ProblemKind.ProcessEnded, Found: not 0 })
         {
-            return true;
+            return subject.Doubt is not { Kind: DoubtKind.MissingCapability };
         }
 
         if (run.Scenario.Told.Count == 0 || !subject.MayBeJudged || !subject.IsBlamed

@@ -66,10 +66,9 @@ internal sealed class ActionHandlers(EndpointServices services)
         }
 
         string[] given = [.. lines.EnumerateArray().Select(line => line.GetString() ?? "")];
-        var isTyped = IsTyped(context);
         var (reasons, forecasts, titles) = await services.Loop.ReadAsync(cluster => (
-            cluster.FindRefusals(given, isTyped),
-            cluster.Forecast(given, isTyped),
+            cluster.FindRefusals(given),
+            cluster.Forecast(given),
             cluster.Simulator.Actions.FindTitles(given)));
         var refusals = given
             .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)

@@ -16,18 +16,18 @@ internal sealed class ClusterConsole(ClusterLoop loop)
     }
 
     public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        FindRefusals(lines, isTyped: true, all => take([.. all.Select(one => one?.Message)]));
+        FindRefusals(lines, all => take([.. all.Select(one => one?.Message)]));
 
     public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Forecast(lines, isTyped: true, all => take([.. all.Select(one => one?.Text)]));
+        Forecast(lines, all => take([.. all.Select(one => one?.Text)]));
 
     public void FindRefusals(
-        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionRefusal?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.FindRefusals(lines, isTyped)), take);
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.FindRefusals(lines)), take);
 
     public void Forecast(
-        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionSentence?>> take) =>
-        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines, isTyped)), take);
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take) =>
+        Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines)), take);
 
     public void Act(string line, Action<CallReply> take) => Apply(new Command.Act(line), take);
 

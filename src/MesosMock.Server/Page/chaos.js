@@ -30,7 +30,7 @@ const GROUPS = [
   {
     title: "Faults", note: "for 30 seconds",
     buttons: [
-      ["Half of tasks fail", "ratio set task_failed=0.5 for 30s --every 10s"],
+      ["Half of tasks fail", "ratio set task_failed=0.5 for 30s"],
       ["No offers", "fault add offer.drought --mode all --for 30s"],
       ["Updates twice", "fault add update.duplicate --for 30s"],
       ["Lose launches", "fault add launch.lost --for 30s"],

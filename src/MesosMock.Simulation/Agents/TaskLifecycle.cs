@@ -53,6 +53,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
+        simulator.SettingOverrides.OnTask(task);
         var refusal = simulator.RealTasks?.Admit(task);
         if (task.Executor is { } executor)
         {
@@ -101,6 +102,10 @@ internal sealed class TaskLifecycle(Simulator simulator)
         if (task.Plan?.RunFor is { } time)
         {
             Wait(task, "delay_end", time);
+        }
+        else
+        {
+            simulator.SettingOverrides.OnSavedService();
         }
     }
 
@@ -233,7 +238,8 @@ internal sealed class TaskLifecycle(Simulator simulator)
     /// <param name="followsPlan">Whether the task's own plan came before the ratios.</param>
     public void EndAsDrawn(ClusterTask task, double draw, TaskState end, bool followsPlan)
     {
-        var status = simulator.Reasons.StatusOfEnd(task, end, StateToReport(task, end));
+        var state = ChooseStateToSend(task, end, followsPlan);
+        var status = simulator.Reasons.StatusOfEnd(task, end, state);
         simulator.FailureSources.BeforeEnd(task, end, status, followsPlan);
         simulator.Journal.Draw("task_end", task, draw, end);
         End(task, status);
@@ -442,7 +448,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
     private void Drop(ClusterTask task, double draw)
     {
         simulator.Tasks.Ends.CountDraw(TaskState.Dropped);
-        var state = StateToReport(task, TaskState.Dropped);
+        var state = ChooseStateToSend(task, TaskState.Dropped, followsPlan: true);
         var status = simulator.Reasons.StatusOfEnd(task, TaskState.Dropped, state);
         simulator.FailureSources.BeforeEnd(task, TaskState.Dropped, status, followsPlan: true);
         simulator.Journal.Draw("task_dropped", task, draw, TaskState.Dropped);
@@ -521,6 +527,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
         if (hasFinished)
         {
             task.HasFinishedByItself = true;
+            simulator.SettingOverrides.OnTask(task);
             simulator.Observers.OnFinishedByItself(task);
         }
 
@@ -538,8 +545,14 @@ internal sealed class TaskLifecycle(Simulator simulator)
         }
     }
 
-    private TaskState StateToReport(ClusterTask task, TaskState drawn) =>
-        Ratios.FollowCapabilities ? StateCapabilities.StateFor(task.Framework, drawn) : drawn;
+    /// <summary>Only a ratio may send a state that Mesos would not, as the original Mesosmock does.
+    /// </summary>
+    private TaskState ChooseStateToSend(ClusterTask task, TaskState drawn, bool followsPlan)
+    {
+        var isOfRatio = !followsPlan || task.Plan?.Ends is null;
+        var follows = Ratios.FollowCapabilities || !isOfRatio;
+        return StateCapabilities.ChooseToSend(task, drawn, follows, simulator.Now);
+    }
 
     /// <summary>Whether a random draw drops a task at launch. A task group is dropped as a whole
     /// (src/slave/slave.cpp, Slave::__run).</summary>

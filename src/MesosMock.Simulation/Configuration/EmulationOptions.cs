@@ -65,8 +65,8 @@ public sealed record TaskStateOptions
     public bool SendTaskStaging { get; init; } = true;
 
     /// <summary>
-    /// Whether drawn DROPPED, GONE, GONE_BY_OPERATOR and UNREACHABLE become TASK_LOST for
-    /// frameworks without PARTITION_AWARE. The states that the console's keys force do so, too.
+    /// Whether the ratios' DROPPED, GONE, GONE_BY_OPERATOR and UNREACHABLE become TASK_LOST for
+    /// frameworks without PARTITION_AWARE. For rules, faults and forced states they always do.
     /// </summary>
     /// <value>Default false: the drawn state is sent as it is.</value>
     public bool FollowCapabilities { get; init; }
@@ -80,8 +80,8 @@ public sealed record TaskStateOptions
         RatioTaskFailed + RatioTaskDropped + RatioTaskLost
         + RatioTaskGone + RatioTaskGoneByOperator + RatioTaskUnreachable;
 
-    /// <summary>Whether a ratio applies only when a task's run time ends. That of TASK_DROPPED
-    /// applies before a task starts.</summary>
+    /// <summary>Whether a ratio decides how a task's run time ends. That of TASK_DROPPED applies
+    /// before a task starts.</summary>
     internal bool NeedsRunTimes() => EndRatioSum > RatioTaskDropped;
 }
 
@@ -136,7 +136,7 @@ public sealed record AgentEmulationOptions
 
 /// <summary>
 /// Which resources vanish, and which background frameworks compete for them: the table
-/// <c>[emulation.resources]</c>. Only applies to <see cref="CapacityMode.Finite"/>.
+/// <c>[emulation.resources]</c>. Either makes <see cref="CapacityMode.Finite"/> the default.
 /// </summary>
 public sealed record ResourceEmulationOptions
 {
@@ -164,6 +164,8 @@ public sealed record ResourceEmulationOptions
     /// <summary>Memory that each background framework wants.</summary>
     /// <value>MB, 0 and above; 0 for all that the framework is offered. Default 0.</value>
     public double CompetitorMem { get; init; }
+
+    internal bool NeedsFiniteCapacity() => RatioLost > 0 || Competitors > 0;
 }
 
 /// <summary>A rule for tasks that match a selector: one <c>[[task_rule]]</c> table.</summary>

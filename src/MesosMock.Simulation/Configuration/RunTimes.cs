@@ -52,6 +52,16 @@ internal static class RunTimes
         options is { RunsTasks: false, AllowTaskDirectives: false, HasJobRule: false }
         && Find(options.TaskRules) is not null;
 
+    /// <summary>Whether the configuration allows tasks that do not end by themselves.</summary>
+    public static bool AllowsServices(ClusterOptions options)
+    {
+        var ofSome = options.TaskRules.TakeWhile(rule => !CoversAll(rule));
+        var times = ofSome.Select(rule => rule.RunFor).Append(Find(options.TaskRules));
+        return options.RunsTasks
+            || options.AllowTaskDirectives
+            || times.Any(time => time is not null && KeepsRunning(time));
+    }
+
     private static string? Read(string text, out DurationDistribution value)
     {
         value = Endless;

@@ -61,6 +61,11 @@ internal sealed class FailureSources(Simulator simulator)
             line += $" --reason {EnumNames<TaskStatusReason>.ShortName(reason)}";
         }
 
+        if (StateCapabilities.IsLacking(task.Framework, status.State))
+        {
+            line += $" --{TaskAction.FollowCapabilities}=false";
+        }
+
         Tell(new(line, [task]) { Ratio = isPlanned ? null : RatioOf(drawn) });
     }
 

@@ -51,7 +51,7 @@ internal sealed class ForcedStates(Simulator simulator)
             return;
         }
 
-        var sent = followsCapabilities ? StateCapabilities.StateFor(task.Framework, state) : state;
+        var sent = StateCapabilities.ChooseToSend(task, state, followsCapabilities, simulator.Now);
         var usual = reason is { } given
             ? simulator.Reasons.StatusOf(task, state, given) with { State = sent }
             : simulator.Reasons.UsualStatusOf(task, state, sent);

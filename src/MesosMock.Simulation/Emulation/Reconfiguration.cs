@@ -37,6 +37,8 @@ internal static class Reconfiguration
                 simulator.TaskLifecycle.ChangeRunTime(task, time);
             }
         }
+
+        simulator.SettingOverrides.OnRunTimesChanged();
     }
 
     /// <summary>Reloading the configuration starts and stops no background framework. The file's

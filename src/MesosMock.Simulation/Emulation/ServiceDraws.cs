@@ -8,6 +8,12 @@ namespace MesosMock.Simulation.Emulation;
 /// </summary>
 internal sealed class ServiceDraws(EmulationSetting ratio, TimeSpan interval) : Timer
 {
+    /// <summary>The interval of a ratio that is told to spare services.</summary>
+    public static readonly TimeSpan Never = TimeSpan.MaxValue;
+
+    /// <summary>The interval of a ratio that is given none.</summary>
+    public static readonly TimeSpan DefaultInterval = TimeSpan.FromSeconds(10);
+
     // The tolerance for floating-point error in sums of ratios.
     private const double Tolerance = 1e-9;
 

@@ -2,17 +2,20 @@ namespace MesosMock.Simulation.Emulation;
 
 /// <summary>
 /// The active settings: permanent ones, overridden by temporary ones. Past random draws are kept;
-/// each new one is compared with the settings of its time.
+/// each new one is compared with the settings of its time. This class alone decides whether and how
+/// often a ratio hits services, wherever the ratio was set.
 /// </summary>
 internal sealed class SettingOverrides(Simulator simulator)
 {
     private EmulationValues _configured = EmulationValues.Of(simulator.Options);
     private readonly SortedDictionary<string, Temporary> _temporary = new(StringComparer.Ordinal);
 
-    // The permanent ratios that also apply to services, by name, with their intervals.
+    // The intervals that actions have given permanent ratios, by name.
     private readonly Dictionary<string, TimeSpan?> _lastingIntervals = [];
     private readonly List<ServiceDraws> _serviceDraws = [];
     private readonly HashSet<string> _everSet = [];
+    private bool _hasSavedServices;
+    private bool _hasJobs;
 
     /// <summary>The emulation settings in effect now, including temporary overrides.</summary>
     public EmulationValues Active =>
@@ -38,26 +41,102 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// <summary>The failure ratios that currently apply to long-running tasks.</summary>
     public IReadOnlyList<ServiceDraws> ServiceDraws => _serviceDraws;
 
-    public IEnumerable<ServiceRatio> ServiceRatios =>
-        TaskRatios.Select(key => new ServiceRatio(key.Name, ActiveIntervalOf(key)));
+    public IEnumerable<ServiceRatio> ServiceRatios => TaskRatios.Select(key => new ServiceRatio(
+        key.Name,
+        ActiveIntervalOf(key),
+        Resolve(GivenIntervalOf(key)),
+        UsualInterval,
+        ConfiguredInterval));
 
     private static IEnumerable<EmulationSetting> TaskRatios =>
         EmulationSettings.All.Where(key => key.EndsTasks);
 
-    /// <summary>The interval at which a failure ratio currently ends long-running tasks; null if it
-    /// ends none.</summary>
-    public TimeSpan? ActiveIntervalOf(EmulationSetting key) =>
+    /// <summary>How often a ratio that is given no interval hits services; null where every task
+    /// ends by itself, as in the original Mesosmock.</summary>
+    private TimeSpan? UsualInterval =>
+        _hasSavedServices || RunTimes.AllowsServices(simulator.Options)
+            ? Emulation.ServiceDraws.DefaultInterval
+            : null;
+
+    /// <summary>A file cannot give an interval, and its ratios are meant for the jobs if there are
+    /// any.</summary>
+    private TimeSpan? ConfiguredInterval => _hasJobs ? null : UsualInterval;
+
+    /// <summary>The interval at which a ratio currently ends services; null if it ends none.
+    /// </summary>
+    public TimeSpan? ActiveIntervalOf(EmulationSetting key)
+    {
+        if (!key.EndsTasks || key.Share(Active) == 0)
+        {
+            return null;
+        }
+
+        var given = GivenIntervalOf(key);
+        var isOfAction = given is not null
+            || _temporary.ContainsKey(key.Name)
+            || key.Read(Lasting) != key.Read(_configured);
+        return isOfAction ? Resolve(given) : ConfiguredInterval;
+    }
+
+    /// <summary>The interval that an action has given a ratio's present value; null for none.
+    /// </summary>
+    public TimeSpan? GivenIntervalOf(EmulationSetting key) =>
         _temporary.TryGetValue(key.Name, out var timer) ? timer.Interval : LastingIntervalOf(key);
 
-    /// <summary>The interval at which a ratio's permanent value ends long-running tasks; null if it
-    /// ends none.</summary>
+    /// <summary>The interval that an action has given a ratio's permanent value; null for none.
+    /// </summary>
     public TimeSpan? LastingIntervalOf(EmulationSetting key) =>
         _lastingIntervals.GetValueOrDefault(key.Name);
+
+    /// <summary>The timer of a ratio's draws; null if it draws at no interval.</summary>
+    public Timer? FindDraws(EmulationSetting ratio) => ratio switch
+    {
+        { IsOfAgents: true } => simulator.AgentEmulation,
+        { IsOfResources: true } => simulator.ResourcePressure,
+        _ => _serviceDraws.Find(draws => draws.Ratio == ratio),
+    };
+
+    /// <summary>The cluster has taken over a service from a saved state.</summary>
+    public void OnSavedService()
+    {
+        if (!_hasSavedServices)
+        {
+            _hasSavedServices = true;
+            ScheduleServiceDraws();
+        }
+    }
+
+    /// <summary>A task is launched, or a real one has finished by itself.</summary>
+    public void OnTask(ClusterTask task)
+    {
+        if (!_hasJobs && IsJobOfRatios(task))
+        {
+            _hasJobs = true;
+            ScheduleServiceDraws();
+        }
+    }
+
+    /// <summary>From now on only the jobs count that have not ended.</summary>
+    public void OnRunTimesChanged()
+    {
+        ForgetEndedJobs();
+        ScheduleServiceDraws();
+    }
+
+    /// <summary>Starts and stops the draws for services, as the ratios and the tasks need
+    /// them.</summary>
+    public void ScheduleServiceDraws()
+    {
+        foreach (var key in TaskRatios)
+        {
+            ScheduleServiceDraws(key);
+        }
+    }
 
     /// <summary>Changes settings; the changes must be valid.</summary>
     /// <param name="changes">The changes.</param>
     /// <param name="span">How long the changes apply; null for permanently.</param>
-    /// <param name="every">How often ratios of tasks end services; null for never.</param>
+    /// <param name="every">How often ratios of tasks end services; null for as usual.</param>
     public void Set(IReadOnlyList<SettingValue> changes, TimeSpan? span, TimeSpan? every = null)
     {
         foreach (var (key, value) in changes)
@@ -79,6 +158,10 @@ internal sealed class SettingOverrides(Simulator simulator)
         }
 
         Apply();
+        if (span is { } length)
+        {
+            EnsureDraws(changes, simulator.Now + length);
+        }
     }
 
     /// <summary>
@@ -103,6 +186,11 @@ internal sealed class SettingOverrides(Simulator simulator)
                 EndTemporary(key);
                 _lastingIntervals.Remove(key.Name);
             }
+        }
+
+        if (configured.Tasks != _configured.Tasks)
+        {
+            ForgetEndedJobs();
         }
 
         _configured = configured;
@@ -131,12 +219,12 @@ internal sealed class SettingOverrides(Simulator simulator)
         return count;
     }
 
-    /// <summary>Cancels the permanent failure ratios that apply to long-running tasks.</summary>
+    /// <summary>Ends the permanent ratios that an action has set, and that hit services.</summary>
     /// <returns>The number of ratios that were ended.</returns>
     public int EndServiceRatios()
     {
         List<SettingValue> changes = [];
-        foreach (var key in TaskRatios.Where(key => LastingIntervalOf(key) is not null))
+        foreach (var key in TaskRatios.Where(IsSetForServices))
         {
             // Reset the ratio to its configured value only if that is lower: raising it might push
             // the sum of the ratios above 1.
@@ -146,6 +234,38 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         Set(changes, span: null);
         return changes.Count;
+    }
+
+    private bool IsJobOfRatios(ClusterTask task) => !task.Framework.IsPhantom
+        && task.Plan?.Ends is null
+        && (task.HasFinishedByItself || !task.KeepsRunning(simulator));
+
+    private void ForgetEndedJobs() => _hasJobs = simulator.FrameworkTable.Known
+        .SelectMany(framework => framework.Tasks)
+        .Any(task => !ForcedStates.IsOver(task) && IsJobOfRatios(task));
+
+    private bool IsSetForServices(EmulationSetting key)
+    {
+        var given = LastingIntervalOf(key);
+        var isOfAction = given is not null || key.Share(Lasting) > key.Share(_configured);
+        return isOfAction && Resolve(given) is not null;
+    }
+
+    private TimeSpan? Resolve(TimeSpan? given) =>
+        given == Emulation.ServiceDraws.Never ? null : given ?? UsualInterval;
+
+    /// <summary>A temporary ratio that would be over before its next draw draws at once.</summary>
+    private void EnsureDraws(IReadOnlyList<SettingValue> changes, Instant until)
+    {
+        foreach (var (key, value) in changes)
+        {
+            if (value is RatioValue.Share { Value: > 0 }
+                && FindDraws(key) is { IsWaiting: true } draws
+                && draws.Due >= until)
+            {
+                simulator.Timers.Set(draws, simulator.Now);
+            }
+        }
     }
 
     private void EndTemporary(EmulationSetting key)
@@ -178,11 +298,7 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         simulator.Ratios = ratios.Tasks;
         simulator.AgentRatios = ratios.Agents;
-        foreach (var key in TaskRatios)
-        {
-            ScheduleServiceDraws(key);
-        }
-
+        ScheduleServiceDraws();
         simulator.ResourcePressure.Use(ratios.Resources);
     }
 

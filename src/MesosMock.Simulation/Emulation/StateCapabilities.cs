@@ -15,6 +15,20 @@ internal static class StateCapabilities
     public static TaskState StateFor(Framework framework, TaskState state) =>
         NeedsPartitionAware(state) ? framework.StateFor(state) : state;
 
+    /// <summary>The state to send for a task. The framework's record notes one that Mesos would not
+    /// send, so that no verdict blames the framework for it.</summary>
+    public static TaskState ChooseToSend(
+        ClusterTask task, TaskState state, bool followsCapabilities, Instant now)
+    {
+        var sent = followsCapabilities ? StateFor(task.Framework, state) : state;
+        if (IsLacking(task.Framework, sent))
+        {
+            task.Framework.RawUpdate = new(task, sent, now);
+        }
+
+        return sent;
+    }
+
     /// <summary>What frameworks get in place of a state, if that follows their capabilities.
     /// </summary>
     public static string DescribeSent(IEnumerable<Framework> frameworks, TaskState state)
@@ -68,3 +82,6 @@ internal static class StateCapabilities
         return $"{(frameworks is [_] ? "lacks" : "lack")} {capability}";
     }
 }
+
+/// <summary>An update with a state whose capability the framework lacks.</summary>
+internal sealed record RawUpdate(ClusterTask Task, TaskState State, Instant At);

@@ -107,6 +107,9 @@ internal sealed class Framework(FrameworkId id, FrameworkInfo info, Instant regi
     /// <summary>The framework's last refused launch; null for none.</summary>
     public RefusedLaunch? RefusedLaunch { get; set; }
 
+    /// <summary>The last update that Mesos would not have sent it; null for none.</summary>
+    public RawUpdate? RawUpdate { get; set; }
+
     public Instant? UnregisteredAt
     {
         get;

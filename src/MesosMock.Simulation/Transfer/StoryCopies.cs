@@ -38,7 +38,6 @@ internal static class StoryCopies
             Told = codec.List(source?.Told, CopyTold),
             HasMoreHits = codec.Flag(source?.HasMoreHits),
             Summary = codec.Text(source?.Summary),
-            LacksRunTime = codec.Flag(source?.LacksRunTime),
             JobsBefore = codec.Number(source?.JobsBefore),
             HasRepeatedJobs = codec.Flag(source?.HasRepeatedJobs),
             Kind = codec.Flag(source?.IsHeal) ? StoryKind.Heal : StoryKind.Disturbance,

@@ -251,9 +251,11 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             .Where(ratio => ratio.Name == name)
             .Cast<TemporaryRatio?>()
             .FirstOrDefault();
-        var every = view.ServiceRatios.FirstOrDefault(ratio => ratio.Name == name)?.Every;
+        var ofServices = view.ServiceRatios.FirstOrDefault(ratio => ratio.Name == name);
+        var every = ofServices?.Every;
+        var agentInterval = view.AgentRatios.Interval;
         var cause = value is RatioValue.Share { Value: var share }
-            ? SettingText.CauseOf(setting, share, every, view.AgentRatios.Interval)
+            ? SettingText.CauseOf(setting, share, every, agentInterval)
             : null;
 
         // A ratio below that of the configuration is not raised again.
@@ -270,7 +272,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             Ratio = cause,
             LineBesideHeal = isEndedByHeal ? null : LineOf(setting, kept),
             ConfiguredText = kept is RatioValue.Share { Value: > 0 and var left }
-                ? SettingText.CauseOf(setting, left, every: null, view.AgentRatios.Interval).Text
+                ? SettingText.CauseOf(setting, left, ofServices?.Configured, agentInterval).Text
                 : null,
         };
     }

@@ -10,9 +10,9 @@ internal interface IScreenActions
 
     /// <inheritdoc cref="IClusterConsole.Check"/>
     void FindRefusals(
-        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionRefusal?>> take);
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take);
 
     /// <inheritdoc cref="IClusterConsole.Foretell"/>
     void Forecast(
-        IReadOnlyList<string> lines, bool isTyped, Action<IReadOnlyList<ActionSentence?>> take);
+        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take);
 }

@@ -18,8 +18,7 @@ internal static class KeyActions
             : null;
 
     /// <summary>Chooses the line to run for a key. An undo takes back the newest action that still
-    /// acts, a failure that would add nothing is refused, and a forced state follows the
-    /// capabilities if ratios do.</summary>
+    /// acts, and a failure that would add nothing is refused.</summary>
     /// <returns>That line, and the reply instead if nothing is to run.</returns>
     public static (string Line, CallReply? Refusal) Choose(string line, Simulator simulator)
     {
@@ -32,37 +31,7 @@ internal static class KeyActions
 
         ActionLineParser.Parse(line, out var parsed);
         var refusal = parsed is null ? null : RefuseAsIdle(parsed, simulator);
-        return (FollowCapabilities(line, simulator), refusal);
-    }
-
-    /// <summary>The lines to check and to forecast for a menu or a question.</summary>
-    public static IReadOnlyList<string> ChooseToCheck(
-        IReadOnlyList<string> lines, bool isTyped, Simulator simulator) =>
-        isTyped ? lines : [.. lines.Select(line => FollowCapabilities(line, simulator))];
-
-    /// <summary>The option is in the line, so that a record, a replay and an export send the same
-    /// states as the key.</summary>
-    private static string FollowCapabilities(string line, Simulator simulator)
-    {
-        if (!simulator.Ratios.FollowCapabilities)
-        {
-            return line;
-        }
-
-        ActionLineParser.Parse(line, out var parsed);
-        if (parsed is not { Action.Info.Name: TaskAction.ForceName, Arguments: var given }
-            || given.Given.Contains(TaskAction.FollowCapabilities))
-        {
-            return line;
-        }
-
-        var state = given.State(TaskAction.State);
-        var isLacking = parsed.Selectors
-            .SelectMany(selector => simulator.ActionTargets.Find(TargetKind.Task, selector))
-            .Cast<ClusterTask>()
-            .Any(task => StateCapabilities.IsLacking(task.Framework, state));
-        var following = given.With(TaskAction.FollowCapabilities, "true");
-        return isLacking ? ActionFormatter.Of(parsed with { Arguments = following }) : line;
+        return (line, refusal);
     }
 
     /// <summary>Programs may rely on it that these lines are accepted, but a key would seem to

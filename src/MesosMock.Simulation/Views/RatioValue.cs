@@ -60,13 +60,12 @@ public sealed record SavedRatio(string Key, RatioValue Value, RatioValue Default
 [EditorBrowsable(EditorBrowsableState.Never)]
 public readonly record struct TemporaryRatio(string Name, RatioValue Lasting, Instant Until);
 
-/// <summary>A failure ratio that can end long-running tasks.</summary>
+/// <summary>How often a ratio of tasks hits the running services; each null if it does not.
+/// </summary>
 /// <param name="Name">The ratio's name in actions, such as <c>task_failed</c>.</param>
-/// <param name="Every">How often the ratio applies to running services; null if it does
-/// not.</param>
-internal sealed record ServiceRatio(string Name, TimeSpan? Every)
-{
-    /// <summary>The interval that the console proposes for a ratio that ends running
-    /// services.</summary>
-    public const string UsualInterval = "10s";
-}
+/// <param name="Every">The interval now.</param>
+/// <param name="Kept">The interval that an edit of the ratio keeps.</param>
+/// <param name="Usual">The interval of an action that gives none.</param>
+/// <param name="Configured">The interval of the configuration's value.</param>
+internal sealed record ServiceRatio(
+    string Name, TimeSpan? Every, TimeSpan? Kept, TimeSpan? Usual, TimeSpan? Configured);

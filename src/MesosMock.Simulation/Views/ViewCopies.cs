@@ -78,7 +78,10 @@ public sealed partial class ClusterView
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(
         codec.Text(source?.Name),
-        codec.NumberOrNull(source?.Every));
+        codec.NumberOrNull(source?.Every),
+        codec.NumberOrNull(source?.Kept),
+        codec.NumberOrNull(source?.Usual),
+        codec.NumberOrNull(source?.Configured));
 }
 
 public sealed partial class FrameworkView

@@ -61,7 +61,8 @@ internal static class FrameworkCommand
     }
 
     /// <summary>Whether the tasks of a framework's command keep running, as they do in a scenario.
-    /// They do not if a ratio needs them to end, and nothing else gives them a run time.</summary>
+    /// They do not in a configuration of the original Mesosmock, whose ratios say how tasks end.
+    /// </summary>
     public static bool KeepsTasksRunning(ClusterOptions configured) =>
         !configured.TaskState.NeedsRunTimes()
         || configured.TaskRules.Any(rule => rule.RunFor is not null);

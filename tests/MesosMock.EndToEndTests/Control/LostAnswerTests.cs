@@ -64,7 +64,7 @@ public sealed class LostAnswerTests
         await using var proxy = await LossyProxy.StartAsync(mock.Url, "actions", status, arrives);
         using var control = new ControlClient(proxy.Url);
         var actions = new RemoteActions(control, new(proxy.Url));
-        await actions.CheckAsync([], isTyped: true, default); // leaves a connection to reuse
+        await actions.CheckAsync([], default); // leaves a connection to reuse
 
         var reply = await actions.ActAsync("agents add", isTyped: true, default);
 

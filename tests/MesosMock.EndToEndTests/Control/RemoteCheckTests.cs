@@ -110,7 +110,7 @@ public sealed class RemoteCheckTests
         var remote = new RemoteActions(client, new(new("http://mock")));
 
         var checks =
-            await remote.CheckAsync(["agents kill S0"], isTyped: false, CancellationToken.None);
+            await remote.CheckAsync(["agents kill S0"], CancellationToken.None);
 
         Assert.Equal(shown, SentenceText.Of(Assert.Single(checks.Refusals)!));
         Assert.Equal([null], checks.Forecasts);
@@ -127,7 +127,7 @@ public sealed class RemoteCheckTests
 
         master.Console.Check(lines, all => reason.SetResult(all[0]));
         ((IScreenActions)master.Console)
-            .FindRefusals(lines, isTyped: false, all => refusal.SetResult(all[0]));
+            .FindRefusals(lines, all => refusal.SetResult(all[0]));
 
         Assert.EndsWith("is dead already", await reason.Task.WaitAsync(Patience.Max));
         var ofScreen = await refusal.Task.WaitAsync(Patience.Max);

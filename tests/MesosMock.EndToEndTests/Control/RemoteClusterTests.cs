@@ -90,7 +90,7 @@ public sealed class RemoteClusterTests
 
         var refused = await Assert.ThrowsAsync<ControlException>(() => control.ActAsync(Kill));
         var checks =
-            await control.ExamineAsync([Kill, "agents kill agent(S1)"], isTyped: true, default);
+            await control.ExamineAsync([Kill, "agents kill agent(S1)"], default);
 
         Assert.Equal("agent S0 is dead already", refused.Message);
         Assert.Equal("agent S0 is killed already", refused.ShownMessage);
@@ -283,7 +283,7 @@ public sealed class RemoteClusterTests
 
         public Task<IReadOnlyList<string?>> ForecastAsync(params string[] lines) =>
             AskAsync<IReadOnlyList<string?>>(take => Cluster.Forecast(
-                lines, isTyped: true, all => take([.. all.Select(sentence => sentence?.Text)])));
+                lines, all => take([.. all.Select(sentence => sentence?.Text)])));
 
         public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 

@@ -54,10 +54,19 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
             "replay, weak: .*web-1 did not run again after 2 tries.* replay, pass");
 
     [FactWith("python3")]
-    public Task A_ratio_that_can_hit_no_task_says_why() =>
-        new EditedRun("") { Stated = "[emulation.task_state]\nratio_task_failed = 0.2" }
+    public Task A_ratio_of_the_file_hits_services_and_the_sample_recovers() =>
+        new EditedRun("") { Stated = $"{Times}[emulation.task_state]\nratio_task_failed = 0.2" }
             .AssertAsync(
-                $"{Commands}\nrunning 3; story 'be hit'", exitCode: 0, "can be hit: .*--run-for");
+                $"{Commands}\nstory 'end:[1-9] of [1-9] recovered|:failed'",
+                exitCode: 0,
+                "outcome:recovered,end:[0-9]+ of [0-9]+ recovered, .*ratio task_failed goes on");
+
+    [FactWith("python3")]
+    public Task A_ratio_of_the_file_fails_a_sample_that_never_launches_a_service_again() =>
+        new EditedRun("", NextLaunch, "None, None, now() + 1e9")
+        {
+            Stated = $"{Times}[emulation.task_state]\nratio_task_failed = 0.2",
+        }.AssertAsync($"{Commands}\nstory ':failed'", exitCode: 0, "outcome:failed");
 
     [FactWith("python3")]
     public Task A_ratio_passes_once_retries_with_a_counter_in_their_ids_have_mended_it() =>

@@ -10,7 +10,10 @@ public sealed class ActionCheckTests
     public void Validating_actions_with_the_same_targets_looks_them_up_once()
     {
         var cluster = new TestCluster(TestCluster.Options(resources: "cpus:5000;mem:5000"));
-        var framework = cluster.Subscribe();
+        var framework = cluster.Subscribe(
+            "demo",
+            roles: null,
+            MesosMock.Protocol.V1.FrameworkInfoCapabilityType.TaskKillingState);
         cluster.Advance(1);
         var offer = framework.Offers.First();
         _ = framework.Accept(offer, TestFramework.LaunchOf([.. Enumerable.Range(0, Tasks)

@@ -5,6 +5,8 @@ namespace MesosMock.Tests.Configuration;
 /// <summary>How changes to a configuration file are reported.</summary>
 public sealed class ConfigurationChangesTests
 {
+    private const string Finite = "mesos.capacity = 'finite'\n";
+
     [Theory]
     [InlineData(
         "[emulation.task_state]\nratio_task_failed = 0.25",
@@ -17,7 +19,7 @@ public sealed class ConfigurationChangesTests
     public void A_change_to_a_reloadable_setting_applies_without_a_restart(
         string file, string expected)
     {
-        var changes = Between("", file);
+        var changes = Between(Finite, Finite + file);
 
         Assert.Equal([expected], changes.Live);
         Assert.Empty(changes.Restart);
@@ -34,7 +36,7 @@ public sealed class ConfigurationChangesTests
     public void A_change_to_a_setting_that_cannot_be_reloaded_needs_a_restart(
         string file, string expected)
     {
-        var changes = Between("", file);
+        var changes = Between(Finite, Finite + file);
 
         Assert.Equal([expected], changes.Restart);
         Assert.Empty(changes.Live);

@@ -280,8 +280,8 @@ public sealed class ConfigurationProblemTests
     [Theory]
     [InlineData("[[agents]]\nresources = \"cpus:4;memory:8192\"",
         "unknown resource \"memory\"; did you mean \"mem\"?")]
-    [InlineData("[emulation.resources]\nratio_lost = 0.1",
-        "[emulation.resources] has no effect without capacity = \"finite\" in [mesos]")]
+    [InlineData("mesos.capacity = 'infinite'\n[emulation.resources]\nratio_lost = 0.1",
+        "[emulation.resources] has no effect with capacity = \"infinite\" in [mesos]")]
     [InlineData("[keys]\nF2 = \"ratio set task_faild=0.5 for 30s\"",
         "is invalid: \"task_faild\" is not a ratio; did you mean \"task_failed\"?")]
     [InlineData("[keys]\nF2 = \"ratio set task_failed=50\"",

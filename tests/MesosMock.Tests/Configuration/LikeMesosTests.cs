@@ -99,17 +99,37 @@ public sealed class LikeMesosTests
             MesosMock.Hosting.Announcement.DescribeDifferences(answer.Started!).SingleOrDefault());
     }
 
-    [Theory]
-    [InlineData("", true)]
-    [InlineData("[[task_rule]]\nmatch = 'task(*)'\nrun_for = '5s'", false)]
-    public async Task A_failure_ratio_that_has_no_effect_under_like_mesos_gets_a_warning(
-        string rule, bool warns)
+    [Fact]
+    public async Task A_ratio_in_the_file_of_config_init_fails_a_task()
     {
-        using var file = new TemporaryFile($"emulation.task_state.ratio_task_failed = 1\n{rule}");
+        using var file = new TemporaryFile(content: null);
+        await CommandLineHarness.InvokeAsync(["config", "init", file.Path]);
+        var example = File.ReadAllText(file.Path);
+        File.WriteAllText(file.Path, example.Replace("task_failed = 0.0", "task_failed = 1.0"));
 
-        var answer = await CommandLineHarness.InvokeAsync(["-c", file.Path, "--like-mesos"]);
+        var answer = await CommandLineHarness.InvokeAsync(["-c", file.Path]);
+        var cluster = new TestCluster(answer.Started!.Cluster);
+        var framework = cluster.Subscribe();
+        framework.Acknowledges = true;
+        framework.Launch(framework.Offers.First(), "web");
+        cluster.Advance(11);
 
-        Assert.Equal(warns, answer.Error.Contains("have no effect", StringComparison.Ordinal));
+        Assert.Equal("", answer.Error);
+        Assert.Equal(MesosMock.Protocol.V1.TaskState.Failed, framework.Updates.Last().State);
+    }
+
+    [Theory]
+    [InlineData("ratio_lost = '10%'", CapacityMode.Finite)]
+    [InlineData("competitors = 1", CapacityMode.Finite)]
+    [InlineData("ratio_lost = 0", CapacityMode.Infinite)]
+    public async Task A_file_that_takes_resources_away_has_finite_capacity(
+        string key, CapacityMode expected)
+    {
+        using var file = new TemporaryFile($"[emulation.resources]\n{key}");
+
+        var answer = await CommandLineHarness.InvokeAsync(["-c", file.Path]);
+
+        Assert.Equal(("", expected), (answer.Error, answer.Started!.Cluster.Capacity));
     }
 
     [Fact]

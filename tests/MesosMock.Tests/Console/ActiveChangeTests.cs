@@ -16,7 +16,7 @@ public sealed class ActiveChangeTests
     [InlineData("frameworks no-offers all --for 30s", "no offers to flawed, 0:29 left")]
     [InlineData("fault add update.lost --for 2m", "fault update.lost, 1:59 left")]
     [InlineData("master failover", "master failover, 0:04 left")]
-    [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of jobs, 0:59 left")]
+    [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of tasks every 10s, 0:59 left")]
     [InlineData("ratio set agent_killed=0.01", "killing 1% of agents/min")]
     [InlineData("ratio set delay_task_starting=9s", "tasks are STARTING after 9s")]
     [InlineData("time pause", "‖ paused")]
@@ -140,7 +140,7 @@ public sealed class ActiveChangeTests
         var console = new PlayedConsole(width, 24);
         console.Terminal.App.Context.Sources.Url = "http://127.0.0.1:5050";
 
-        console.Run.Act($"ratio set {ratios}", 0);
+        console.Run.Act($"ratio set {ratios} --every never", 0);
 
         Assert.Matches($"127.0.0.1:5050  up .*{badges}", console.Wait(0).Screen.Split('\n')[0]);
     }
@@ -155,6 +155,7 @@ public sealed class ActiveChangeTests
         Assert.DoesNotContain("failing 30%", console.Wait(0).Press("F a").Screen);
         Assert.DoesNotContain("failing 30%", console.Press("u").Screen);
         console.Press(":").Terminal.Type("undo");
-        Assert.Contains("failing 30% of jobs, 0:40 left", console.Press("Enter").Screen);
+        console.Press("Enter");
+        Assert.Contains("failing 30% of tasks every 10s, 0:40 left", console.Screen);
     }
 }

@@ -4,8 +4,8 @@ using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;
 
-/// <summary>Keys send only the states that Mesos would send to a framework. A typed line sends what
-/// it says, and its story tells that Mesos would not.</summary>
+/// <summary>Keys and lines send only the states that Mesos would send to a framework. With an
+/// option a line sends what it says, and its story tells that Mesos would not.</summary>
 [Trait(Tier.Name, Tier.Verdicts)]
 public sealed class CapabilityKeyTests
 {
@@ -24,7 +24,7 @@ public sealed class CapabilityKeyTests
     [InlineData("DROPPED --after 1s")]
     public void A_key_sends_each_framework_the_state_that_it_knows(string given)
     {
-        var cluster = StartMixed(follows: true, out var aware, out var unaware);
+        var cluster = StartMixed(out var aware, out var unaware);
 
         var reply = Press($"tasks force all {given}", cluster);
         cluster.Advance(2);
@@ -35,15 +35,12 @@ public sealed class CapabilityKeyTests
         Assert.Contains("(TASK_LOST for old, which lacks PARTITION_AWARE)", reply.Body);
     }
 
-    [Theory]
-    [InlineData(false, "DROPPED")]
-    [InlineData(true, "DROPPED --follow-capabilities=false")]
-    public void A_key_sends_the_chosen_state_if_capabilities_are_not_followed(
-        bool follows, string given)
+    [Fact]
+    public void A_key_sends_the_chosen_state_if_capabilities_are_not_followed()
     {
-        var cluster = StartMixed(follows, out _, out var unaware);
+        var cluster = StartMixed(out _, out var unaware);
 
-        Press($"tasks force all {given}", cluster);
+        Press("tasks force all DROPPED --follow-capabilities=false", cluster);
         cluster.Advance(2);
 
         Assert.Equal("DROPPED", LastStateOf(unaware));
@@ -52,7 +49,7 @@ public sealed class CapabilityKeyTests
     [Fact]
     public void A_key_sends_KILLING_only_to_a_framework_with_that_capability()
     {
-        var cluster = StartMixed(follows: true, out var aware, out var unaware);
+        var cluster = StartMixed(out var aware, out var unaware);
 
         var refused = Press("tasks force task:b KILLING", cluster);
         Press("tasks force all KILLING", cluster);
@@ -91,10 +88,12 @@ public sealed class CapabilityKeyTests
     [Theory]
     [InlineData("DROPPED", "PARTITION_AWARE")]
     [InlineData("KILLING", "TASK_KILLING_STATE")]
-    public void A_typed_line_sends_its_state_and_its_story_says_that_Mesos_would_not(
+    public void A_line_with_the_option_sends_its_state_and_its_story_says_that_Mesos_would_not(
         string state, string capability)
     {
-        var story = new HandRun(Unaware).Act($"tasks force task:{{task}} {state}", 1);
+        var line = $"tasks force task:{{task}} {state} --follow-capabilities=false";
+
+        var story = new HandRun(Unaware).Act(line, 1);
 
         Assert.Contains(story.Steps, step => step.Text.Contains($"1 task {state}"));
         Assert.Equal(
@@ -126,7 +125,7 @@ public sealed class CapabilityKeyTests
 
         var result = await HandRun.PlayAsync(text, Unaware with { Bug = bug });
 
-        Assert.Contains("DROPPED --follow-capabilities", text);
+        Assert.Contains("DROPPED", text);
         Assert.Equal(expected, $"{result.Judgement.Verdict}");
     }
 
@@ -140,12 +139,9 @@ public sealed class CapabilityKeyTests
         EnumNames<TaskState>.ShortName(framework.Updates.Last().State);
 
     /// <summary>The framework <c>new</c> runs the task a, and <c>old</c> the task b.</summary>
-    private static TestCluster StartMixed(
-        bool follows, out TestFramework aware, out TestFramework unaware)
+    private static TestCluster StartMixed(out TestFramework aware, out TestFramework unaware)
     {
-        var options = TestCluster.Options().KeepingTasksRunning();
-        var tasks = options.TaskState with { FollowCapabilities = follows };
-        var cluster = new TestCluster(options with { TaskState = tasks });
+        var cluster = new TestCluster(TestCluster.Options().KeepingTasksRunning());
         aware = cluster.Subscribe(
             "new",
             roles: null,

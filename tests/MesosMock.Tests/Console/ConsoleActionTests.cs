@@ -102,7 +102,17 @@ public sealed class ConsoleActionTests
     public void Pressing_f_and_the_letter_of_a_state_forces_the_selected_task_into_it(char letter)
     {
         var state = ChaosMenus.States.Single(one => one.Letter == letter).State;
-        using var console = new DrivenConsole().Press("4", "f");
+        using var console = new DrivenConsole();
+        var record = console.Framework.Record;
+        record.Update(record.Info with
+        {
+            Capabilities =
+            [
+                new() { Type = FrameworkInfoCapabilityType.PartitionAware },
+                new() { Type = FrameworkInfoCapabilityType.TaskKillingState },
+            ],
+        });
+        console.Press("4", "f");
         IsListed(console, $"{letter}  {state}", "f");
 
         var before = console.Framework.Updates.Count();

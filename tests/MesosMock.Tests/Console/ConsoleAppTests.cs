@@ -196,7 +196,7 @@ public sealed class ConsoleAppTests
         }
 
         Assert.Equal(
-            new Intent.Act("ratio set task_failed=0.02 --every 10s"), console.Wishes()[^1]);
+            new Intent.Act("ratio set task_failed=0.02"), console.Wishes()[^1]);
         Assert.Contains(" 2% ", console.Screen());
     }
 

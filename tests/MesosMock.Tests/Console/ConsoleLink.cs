@@ -17,8 +17,8 @@ internal static class ConsoleLink
         {
             if (intent is Intent.Check check)
             {
-                check.TakeRefusals(cluster.FindRefusals(check.Lines, check.IsTyped));
-                check.TakeEffects?.Invoke(cluster.Forecast(check.Lines, check.IsTyped));
+                check.TakeRefusals(cluster.FindRefusals(check.Lines));
+                check.TakeEffects?.Invoke(cluster.Forecast(check.Lines));
             }
             else if (intent is Intent.Act act)
             {

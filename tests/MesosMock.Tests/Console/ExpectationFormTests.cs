@@ -81,22 +81,6 @@ public sealed class ExpectationFormTests
     }
 
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
-    public void The_key_is_offered_if_a_ratio_can_hit_nothing()
-    {
-        const string Hint = "V to let the tasks finish";
-        var console = new PlayedConsole(width: 120);
-
-        console.Run.Act("ratio set task_failed=0.5", 2);
-        var before = console.Wait(0).Screen;
-        var after = console.Press("V 2 s Enter").Wait(30).Screen;
-
-        Assert.Contains(Hint, before);
-        Assert.DoesNotContain(Hint, after);
-        Assert.Matches("jobs: [1-9]", after);
-    }
-
-    [Fact]
     public void A_failure_by_a_guess_names_its_key_and_the_form_opens_there()
     {
         var console = new PlayedConsole(bug: Bug.KillsTasksWhenSubscribed);

@@ -13,7 +13,7 @@ public sealed class HealKeyTests
     [Trait(Tier.Name, Tier.Fast)]
     public void One_press_ends_everything_that_actions_have_switched_on()
     {
-        Act("ratio set task_lost=0.05", "ratio set task_failed=0.2 --every 1h");
+        Act("ratio set task_lost=0.05 --every never", "ratio set task_failed=0.2 --every 1h");
         Act("ratio set agent_killed=0.01 starting=9s");
         Act("agents deactivate agent(S2)", "agents kill agent(S2)");
 

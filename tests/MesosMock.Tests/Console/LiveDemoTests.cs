@@ -83,7 +83,7 @@ public sealed class LiveDemoTests
 
         console.Press("6 Right");
 
-        Assert.Equal("ratio set task_failed=0.31 --every 10s", console.Lines[^1]);
+        Assert.Equal("ratio set task_failed=0.31", console.Lines[^1]);
     }
 
     [Theory]

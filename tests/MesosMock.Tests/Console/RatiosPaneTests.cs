@@ -16,8 +16,7 @@ public sealed class RatiosPaneTests
     {
         using var console = new DrivenConsole().Press("6", "Right", "Right", "t", "Enter");
 
-        Assert.Equal(
-            "ratio set task_failed=0.02 for 30s then=0 --every 10s", console.Answers[^1].Line);
+        Assert.Equal("ratio set task_failed=0.02 for 30s then=0", console.Answers[^1].Line);
         Assert.Contains("0:30 left, then 0%", console.Screen());
         console.Cluster.Advance(29);
         console.Refresh();
@@ -43,8 +42,7 @@ public sealed class RatiosPaneTests
 
         console.Type(text).Press("Enter");
 
-        Assert.Equal(
-            "ratio set task_failed=0.5 for 10s --every 10s", Assert.Single(console.Answers).Line);
+        Assert.Equal("ratio set task_failed=0.5 for 10s", Assert.Single(console.Answers).Line);
     }
 
     [Fact]
@@ -63,7 +61,7 @@ public sealed class RatiosPaneTests
     }
 
     [Theory]
-    [InlineData(false, "30x", "ratio set task_failed=0.01 for 30x then=0 --every 10s")]
+    [InlineData(false, "30x", "ratio set task_failed=0.01 for 30x then=0")]
     [InlineData(true, "30x", "ratio set delay_task_staging=1s for 30x then=0s")]
     public void A_mistyped_duration_for_a_temporary_ratio_leaves_the_ratios_unchanged(
         bool isDelay, string text, string line)
@@ -115,7 +113,7 @@ public sealed class RatiosPaneTests
         console.Press("Backspace", "Backspace", "Backspace", "Backspace").Type("100")
             .Press("Enter");
 
-        Assert.Equal("ratio set task_dropped=0.99 --every 10s", console.Answers[^1].Line);
+        Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
         Assert.Contains(
             "✓ limited to what was left; press + to take from the others", console.Screen());
         Assert.Contains("✓ all tasks get DROPPED now", console.Press("x", "o").Screen());
@@ -237,7 +235,7 @@ public sealed class RatiosPaneTests
     {
         using var console = new DrivenConsole().Press("6", "Right", "L", "Down", "x", "o");
 
-        Assert.Equal("ratio set task_dropped=0.99 --every 10s", console.Answers[^1].Line);
+        Assert.Equal("ratio set task_dropped=0.99", console.Answers[^1].Line);
         Assert.Contains(" FAILED locked ", console.Screen());
 
         console.Press("=");
@@ -252,8 +250,7 @@ public sealed class RatiosPaneTests
     {
         using var console = new DrivenConsole().Press("6", "x", "o", "Down", "+");
 
-        Assert.Equal(
-            "ratio set task_failed=0.99 task_dropped=0.01 --every 10s", console.Answers[^1].Line);
+        Assert.Equal("ratio set task_failed=0.99 task_dropped=0.01", console.Answers[^1].Line);
         Assert.True(console.Answers[^1].Reply.IsSuccess, console.Answers[^1].Reply.Body);
     }
 

@@ -16,7 +16,7 @@ public sealed class ServiceRatioTests
     {
         var console = new PlayedConsole().Press(keys).Wait(60);
 
-        Assert.EndsWith("--every 10s", console.Lines[^1]);
+        Assert.DoesNotContain("--every", console.Lines[^1]);
         Assert.Contains(console.Run.Stories, story => story.TasksHit > 0);
     }
 
@@ -25,7 +25,12 @@ public sealed class ServiceRatioTests
     {
         var console = new PlayedConsole().Press("6 Enter 5 Tab Tab Backspace Enter Right");
 
-        Assert.Equal(["ratio set task_failed=0.05", "ratio set task_failed=0.06"], console.Lines);
+        Assert.Equal(
+            [
+                "ratio set task_failed=0.05 --every never",
+                "ratio set task_failed=0.06 --every never",
+            ],
+            console.Lines);
         Assert.Matches("FAILED +6% .* jobs ", console.Screen);
     }
 
@@ -39,27 +44,14 @@ public sealed class ServiceRatioTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Fast)]
-    public void The_pane_says_that_the_action_alone_hits_only_jobs_and_Enter_adds_the_services()
+    public void The_pane_says_that_the_ratio_of_a_line_hits_services()
     {
         var console = new PlayedConsole();
+
         console.Run.Act("ratio set task_failed=0.2", 30);
-        Assert.Equal(0, console.Run.Stories[0].TasksHit);
-        Assert.Matches("FAILED +20% .* jobs ", console.Wait(0).Press("6").Screen);
 
-        console.Press("Enter Enter");
-
-        Assert.Matches("FAILED +20% .* all tasks, every 10s", console.Screen);
-    }
-
-    [Fact]
-    public void A_preset_adds_the_services_to_a_ratio_that_has_its_value_already()
-    {
-        var console = new PlayedConsole();
-        console.Run.Act("ratio set task_failed=0.2", 1);
-
-        console.Wait(0).Press("6 x p s");
-
-        Assert.Matches("task_failed=0.2 .*--every 10s", Assert.Single(console.Lines));
+        Assert.NotEqual(0, console.Run.Stories[0].TasksHit);
+        Assert.Matches("FAILED +20% .* all tasks, every 10s", console.Wait(0).Press("6").Screen);
     }
 
     [Theory]

@@ -174,7 +174,7 @@ public sealed class SilenceLineTests
     public void The_form_turns_the_limits_off_and_the_top_line_says_so_also_after_heal_all()
     {
         var console = new PlayedConsole().Press("V Tab Tab Tab Tab Tab n e v e r Enter !");
-        console.Run.Act("ratio set task_failed=0.1 task_lost=0.1", 0);
+        console.Run.Act("ratio set task_failed=0.1 task_lost=0.1 --every never", 0);
 
         var lines = console.Wait(1).Screen.Split('\n');
 

@@ -56,7 +56,8 @@ public sealed class StatusSearchTests
     /// none comes, the action needs a launch.</summary>
     private static string[] Play(string line)
     {
-        var story = new TaskStory([TaskStory.Aware]).Launch().Advance(TaskStory.UntilRunning);
+        var story = new TaskStory([TaskStory.Aware, FrameworkInfoCapabilityType.TaskKillingState])
+            .Launch().Advance(TaskStory.UntilRunning);
         var offer = story.Framework.Offers.Last();
         story.Clear();
         story.Cluster.Act(line);

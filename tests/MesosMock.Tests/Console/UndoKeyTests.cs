@@ -211,7 +211,7 @@ public sealed class UndoKeyTests
 
         _console.Wait(0).Press("u");
 
-        Assert.Equal(["failing 30% of tasks every 1h", "losing 5% of jobs"], Active);
+        Assert.Equal(["failing 30% of tasks every 1h", "losing 5% of tasks every 10s"], Active);
     }
 
     [Fact]

@@ -22,7 +22,7 @@ public sealed class FailurePageTests
 
         The first is an [action](../../guides/CONTROL.md), which happens now. The second adds a
         [fault](FAULTS.md), which fires by a rule. The third sets a
-        [ratio](../../guides/CONTROL.md#ratios), which hits at random. A
+        [ratio](../../guides/CONSOLE.md#ratios), which hits at random. A
         [check](../../guides/GRADE.md) uses them, and also judges your framework:
         `mesosmock grade --only agent-returns -- ./scheduler '{url}'`.
 

@@ -180,7 +180,9 @@ public sealed class ActionEffectTests
     [Fact]
     public void Outside_a_recovery_even_an_idle_action_ends_a_suggestion()
     {
-        var run = new ScriptedRun().Play("launch web.1; wait 12; ratio set task_failed=1; wait 10");
+        var run = new ScriptedRun().Play("launch web.1; wait 12");
+        var empty = run.Simulator.AgentTable.All.First(agent => agent.Tasks.Count == 0);
+        run.Play($"agents gone agent:{SelectorMatcher.ShortIdOf(empty)}; wait 6");
         Assert.NotNull(run.Story.Suggestion);
 
         run.Play("heal");

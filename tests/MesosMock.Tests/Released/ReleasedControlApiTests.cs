@@ -59,7 +59,10 @@ public sealed class ReleasedControlApiTests
 
         var today = JsonElement.Parse(await ReadCurrentAsync(file));
 
-        Assert.Empty(ReleasedJson.FindLosses(released, today));
+        // The catalogue tells the truth about the one default that has changed.
+        const string Changed = "/actions/tasks force/parameters/follow-capabilities/default:";
+        Assert.All(
+            ReleasedJson.FindLosses(released, today), loss => Assert.StartsWith(Changed, loss));
     }
 
     [Fact]

@@ -91,7 +91,7 @@ public sealed class AgentResourceTests
     [InlineData("agents restart agent:S0")]
     [InlineData("agents partition agent:S0 --detect 1s --return-after 5s")]
     [InlineData("master failover")]
-    [InlineData("tasks force task:t state=UNREACHABLE")]
+    [InlineData("tasks force task:t state=UNREACHABLE --follow-capabilities=false")]
     public void A_port_stays_allocated_to_its_task_through_agent_outages_and_failovers(
         string action)
     {

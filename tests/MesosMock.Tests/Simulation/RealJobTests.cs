@@ -65,15 +65,15 @@ public sealed class RealJobTests
     }
 
     [Fact]
-    public void A_ratio_that_waits_for_real_jobs_does_not_say_that_nothing_can_be_hit()
+    public void A_ratio_that_spares_services_waits_for_real_jobs()
     {
         Launch("job-1");
 
-        _cluster.Act("ratio set task_failed=0.5");
+        _cluster.Act("ratio set task_failed=0.5 --every never");
         _cluster.Advance(seconds: 2);
 
         var story = Assert.Single(_cluster.Cluster.ViewForConsole().Stories);
-        Assert.StartsWith("no task was hit yet; a real task fails when it would finish", story.End);
+        Assert.StartsWith("no task was hit yet", story.End);
     }
 
     [Fact]

@@ -18,7 +18,8 @@ public sealed class ServiceRatioTests
     [InlineData($"{Set}@1;ratio reset@95", 1)]
     [InlineData($"{Set}@1;ratio reset@20;undo@1", 2)]
     [InlineData($"{Set}@1;ratio set task_failed=0@20;undo@1", 2)]
-    [InlineData("ratio set task_failed=0.3@95", 0)]
+    [InlineData("ratio set task_failed=0.3@95", 9)]
+    [InlineData("ratio set task_failed=0.3 --every never@95", 0)]
     [InlineData("ratio set failed=0.1 lost=0.1 dropped=0.1 --every 1m@30", 3)]
     [InlineData("ratio set gone=0.1 gone_by_operator=0.1 unreachable=0.1 --every 1m@30", 3)]
     public void A_periodic_failure_ratio_fails_that_share_of_tasks_at_each_interval(

@@ -63,7 +63,7 @@ public sealed class StoryTests
     }
 
     [Theory]
-    [InlineData("ratio set task_failed=0.5 for 10s")]
+    [InlineData("ratio set task_failed=0.5 for 10s --every never")]
     [InlineData("fault add kill.lost --for 10s")]
     public void An_action_that_affects_no_framework_gets_an_unclear_verdict(string line) =>
         Assert.Equal("unclear: nothing was hit", new HandRun().Act(line, 30).End);
@@ -280,7 +280,6 @@ public sealed class StoryTests
     }
 
     [Theory]
-    [InlineData("ratio set task_failed=0.3 for 1m", "does not affect 3 services")]
     [InlineData("tasks stick task({task})", "waits for the next launch")]
     [InlineData("agents partition agent(S7)", "no task runs on S7")]
     public void For_an_action_that_affects_no_task_the_mock_suggests_one_that_does(

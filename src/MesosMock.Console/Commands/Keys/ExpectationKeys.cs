@@ -109,9 +109,8 @@ internal static class ExpectationKeys
         }
 
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;
-        var lacksRunTime = newest is { LacksRunTime: true }
-            || (view.FindExpectation() is { LacksRunTime: true }
-                && newest?.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed));
+        var lacksRunTime = view.FindExpectation() is { LacksRunTime: true }
+            && newest?.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed);
         return lacksRunTime && context.Checks.Current is null
             ? context.Hints.Offer((Name, "to let the tasks finish; now they run for ever"))
             : null;

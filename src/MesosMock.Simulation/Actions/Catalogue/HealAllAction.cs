@@ -8,8 +8,8 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
     public static HealAllAction Current { get; } = new(
         Name,
         "Undoes the failures of agents and frameworks and all faults, sends held messages, ends "
-        + "temporary ratios and a shortage, and resumes time at 1x. Gone agents, permanent ratios "
-        + "without --every, drains and deactivations stay.");
+        + "a shortage and the ratios that an action has set for a time or that hit services, and "
+        + "resumes time at 1x. Gone agents, other ratios, drains and deactivations stay.");
 
     /// <summary>The older name of <c>heal</c> is an action of its own, so that journals and record
     /// files keep the word that was sent.</summary>

@@ -43,10 +43,13 @@ internal static class RatioLines
     public static string Of(IEnumerable<EmulationSetting> keys, EmulationValues ratios) =>
         string.Join(' ', keys.Select(key => $"{key.Name}={key.Read(ratios)}"));
 
-    /// <summary>The option that makes an action line's outcome ratios apply to long-running tasks
-    /// at an interval; empty for null.</summary>
-    public static string EveryOption(TimeSpan? interval) =>
-        interval is { } every ? $" --every {DurationText.Format(every)}" : "";
+    /// <summary>The option that gives ratios their interval for services; empty for null.</summary>
+    public static string EveryOption(TimeSpan? interval) => interval switch
+    {
+        null => "",
+        _ when interval == ServiceDraws.Never => $" --every {ParameterValues.Never}",
+        { } every => $" --every {DurationText.Format(every)}",
+    };
 
     private static ActionOutcome ResetAll(ActionContext context)
     {
@@ -96,7 +99,7 @@ internal sealed class SetRatios : ClusterAction
         "ratio set",
         "set ratios",
         "Changes ratios (0 to 1), delays and switches from the next random draw on, permanently or "
-        + "for a time. With --every, ratios of tasks also end services that already run.")
+        + "for a time. Ratios of tasks also hit the running services, at once and at an interval.")
     {
         Role = ActionRole.Failure,
         Parameters =
@@ -106,18 +109,34 @@ internal sealed class SetRatios : ClusterAction
             new(
                 Every,
                 ParameterType.Duration,
-                "also ends that ratio of the running services, now and at this interval"),
+                "how often the ratios hit the running services, or never; default: 10s")
+            {
+                TakesNever = true,
+            },
         ],
         TakesPairs = true,
         Undo = UndoKind.Exact,
         Keywords = "failure rate, percent, share, probability, chance, flaky, chaos monkey",
-        Example = "task_failed=0.3 --every 10s",
+        Example = "task_failed=0.3",
     };
 
-    /// <summary>Whether an action line sets outcome ratios that keep ending long-running
-    /// tasks.</summary>
-    public static bool AppliesToServices(ParsedAction line) =>
-        line.Action is SetRatios && line.Arguments.Has(Every);
+    /// <summary>The first ratio of a line that keeps hitting services; null for none.</summary>
+    public static string? FindServiceRatio(ParsedAction line, IReadOnlyList<ServiceRatio> ratios)
+    {
+        var given = line.Action is SetRatios ? IntervalOf(line.Arguments) : ServiceDraws.Never;
+        if (given == ServiceDraws.Never)
+        {
+            return null;
+        }
+
+        var hitting =
+            from pair in line.Pairs
+            let key = EmulationSettings.Find(pair.Key)
+            where key?.Parse(pair.Value) is RatioValue.Share { Value: > 0 }
+            where ratios.Any(ratio => ratio.Name == key.Name && (given ?? ratio.Usual) is not null)
+            select pair.Key;
+        return hitting.FirstOrDefault();
+    }
 
     public override ActionOutcome Run(ActionContext context)
     {
@@ -139,7 +158,7 @@ internal sealed class SetRatios : ClusterAction
         }
 
         var span = context.Arguments.OptionalDuration(For);
-        var every = context.Arguments.OptionalDuration(Every);
+        var every = IntervalOf(context.Arguments);
         var invalid = ReadThen(context, changes, out var laterValues);
         invalid ??= Check(overrides, changes, span);
         invalid ??= undone is null ? CheckInterval(every, changes) : null;
@@ -147,13 +166,17 @@ internal sealed class SetRatios : ClusterAction
         return invalid ?? Set(changes, laterValues, context);
     }
 
+    /// <returns>Null if the line gives no interval.</returns>
+    private static TimeSpan? IntervalOf(ActionArguments given) =>
+        given.Has(Every) ? given.OptionalDuration(Every) ?? ServiceDraws.Never : null;
+
     private static ActionOutcome Set(
         List<SettingValue> changes, List<SettingValue> laterValues, ActionContext context)
     {
         var simulator = context.Simulator;
         var overrides = simulator.SettingOverrides;
         var span = context.Arguments.OptionalDuration(For);
-        var every = context.Arguments.OptionalDuration(Every);
+        var every = IntervalOf(context.Arguments);
         var keys = changes.ConvertAll(change => change.Key);
         var before = overrides.Active;
         var former = ValuesAfterUndo(overrides.Lasting, changes, laterValues);
@@ -173,9 +196,9 @@ internal sealed class SetRatios : ClusterAction
 
         var pairs = changes.Select(change => $"{change.Key.Name}={change.Value}");
         var duration = span is null ? "" : $" for {context.Arguments.Words(For)}";
-        if (every is not null)
+        if (keys.Max(overrides.ActiveIntervalOf) is { } interval)
         {
-            duration += $", also for services every {context.Arguments.Words(Every)}";
+            duration += $", also for services every {DurationText.Format(interval)}";
         }
 
         var formerEvery = RatioLines.EveryOption(intervals.Values.Max());
@@ -199,7 +222,7 @@ internal sealed class SetRatios : ClusterAction
         bool SwitchesOn(SettingValue change) =>
             !change.Key.IsUsual(change.Value, simulator.Options)
             && (!HasValue(former, change)
-                || overrides.ActiveIntervalOf(change.Key) != intervals[change.Key]);
+                || overrides.GivenIntervalOf(change.Key) != intervals[change.Key]);
 
         ActionEffect EffectOf(SettingValue change) =>
             new(() => IsActive(change)) { MayReturn = true };
@@ -277,7 +300,7 @@ internal sealed class SetRatios : ClusterAction
 
         var timeLeft = temporaries.Max(ratio => ratio.Until) - simulator.Now;
         var pair = RatioLines.Of([change.Key], overrides.Active);
-        var every = RatioLines.EveryOption(overrides.ActiveIntervalOf(change.Key));
+        var every = RatioLines.EveryOption(overrides.GivenIntervalOf(change.Key));
         return $"{pair} for {DurationText.Format(timeLeft)}{every}";
     }
 

@@ -43,7 +43,10 @@ internal sealed class TaskAction(ActionInfo info)
                 new(
                     FollowCapabilities,
                     ParameterType.Flag,
-                    "as in Mesos: TASK_LOST for a framework without PARTITION_AWARE"),
+                    "as in Mesos, TASK_LOST without PARTITION_AWARE; false sends any state")
+                {
+                    Default = "true",
+                },
             ],
             Danger = Danger.Lasting,
             Key = 'f',

@@ -63,7 +63,9 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
         }
 
         Rule.NoteHit(task.Framework);
-        var state = Value(State) == StateKind.Failed ? TaskState.Failed : TaskState.Gone;
+        var state = Value(State) == StateKind.Failed
+            ? TaskState.Failed
+            : task.Framework.StateFor(TaskState.Gone);
         Simulator.TaskLifecycle.EndEarly(
             task,
             Draw(AfterTime, FaultSubject.Of(task)),

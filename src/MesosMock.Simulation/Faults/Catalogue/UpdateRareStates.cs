@@ -40,7 +40,9 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         Keywords = "unexpected state, unknown enum",
         Target = FaultTargetKind.Task,
         Does = "A running task ends with a rare state and reason. The non-terminal TASK_KILLING, "
-            + "TASK_UNREACHABLE and TASK_UNKNOWN are sent before the task's usual end.",
+            + "TASK_UNREACHABLE and TASK_UNKNOWN are sent before the task's usual end. As from "
+            + "Mesos, a framework without PARTITION_AWARE gets TASK_LOST in place of that "
+            + "capability's states, and one without TASK_KILLING_STATE gets no TASK_KILLING.",
         Must = "Handle every state, have a safe default for unknown values, and release a task's "
             + "resources however it ends.",
         Heals = FaultCatalogue.OnlyStops,
@@ -61,12 +63,18 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
     public bool OnLeavingStage(ClusterTask task)
     {
         var subject = FaultSubject.Of(task);
-        if (task.Stage != TaskStage.Running || !TryFire(subject))
+        if (task.Stage != TaskStage.Running)
         {
             return false;
         }
 
-        var end = NextEnd(subject);
+        var ends = EndsOf(task.Framework);
+        if (ends is [] || !TryFire(subject))
+        {
+            return false;
+        }
+
+        var end = NextEnd(ends, subject);
         var status = end.Reason is { } reason
             ? Simulator.Reasons.StatusOf(task, end.State, reason)
             : Simulator.Statuses.Usual(task, end.State);
@@ -88,14 +96,20 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         return false;
     }
 
-    private RareEnd NextEnd(in FaultSubject subject)
+    private RareEnd[] EndsOf(Framework framework) =>
+    [
+        .. Ends.Select(end => end with { State = StateCapabilities.StateFor(framework, end.State) })
+            .Where(end => !StateCapabilities.IsLacking(framework, end.State)),
+    ];
+
+    private RareEnd NextEnd(RareEnd[] ends, in FaultSubject subject)
     {
         if (Value(Order) == OrderKind.Random)
         {
-            return DrawItem("state", Ends, subject);
+            return DrawItem("state", ends, subject);
         }
 
-        var end = Ends[_cyclePosition % Ends.Length];
+        var end = ends[_cyclePosition % ends.Length];
         _cyclePosition++;
         return end;
     }

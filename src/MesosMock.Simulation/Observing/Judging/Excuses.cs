@@ -123,6 +123,21 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
         return obstacles.Find(problem, tasks, () => FindUnplaced(problem, earlier, known));
     }
 
+    /// <summary>A state that Mesos would never send the framework excuses any problem, even a
+    /// crash, until the framework has got over it.</summary>
+    /// <returns>Null without such a state.</returns>
+    public Doubt? FindMissingCapability()
+    {
+        if (Framework.RawUpdate is not { } raw
+            || (raw.At < SteadyAt && !Framework.Succession.IsOpen(raw.Task)))
+        {
+            return null;
+        }
+
+        var reason = StateCapabilities.Explain([Framework], raw.State, isFollowed: false);
+        return reason is null ? null : new(DoubtKind.MissingCapability, reason);
+    }
+
     /// <returns>Null unless the framework may still wait for unreachable tasks.</returns>
     public Doubt? FindWait(Problem problem, FrameworkDesign design, IEnumerable<Agent?> agents)
     {

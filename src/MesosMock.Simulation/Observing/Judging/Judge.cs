@@ -335,13 +335,16 @@ internal sealed class Judge
 
         HasAllowedExit = exitCode is not null && AllowsExit(exitCode.Value);
         Problem = HasAllowedExit ? Jobs.Harm : Examine(absence, host);
-        if (host.MayBeReplaced && Problem is { IsFinal: true } final)
+        var ofCapability = Problem is null ? null : _excuses.FindMissingCapability();
+        if ((host.MayBeReplaced || ofCapability is not null) && Problem is { IsFinal: true } final)
         {
             Problem = final with { IsFinal = false };
         }
 
         _excuses.Update();
-        Doubt = Problem is { IsFinal: false } problem ? FindDoubt(problem, host) : null;
+        Doubt = Problem is { IsFinal: false } problem
+            ? ofCapability ?? FindDoubt(problem, host)
+            : null;
         if (Doubt is { IsOfRatio: false })
         {
             Jobs.Account.Waits.OnHindered();

@@ -321,7 +321,7 @@ internal sealed record Doubt(DoubtKind Kind, string Subject = "", string? EndLin
     /// rightly left.</summary>
     public bool IsFinal => Kind
         is DoubtKind.TakenOver or DoubtKind.MayBeDone or DoubtKind.UnhealthyBefore
-        or DoubtKind.NoProbe;
+        or DoubtKind.NoProbe or DoubtKind.MissingCapability;
 
     /// <summary>Whether the reason not to blame the framework lasts for a known time, which is
     /// worth waiting for.</summary>
@@ -384,4 +384,5 @@ internal enum DoubtKind
     UnhealthyBefore,
     TimeUsedUp,
     NoProbe,
+    MissingCapability,
 }

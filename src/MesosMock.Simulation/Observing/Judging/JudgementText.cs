@@ -291,6 +291,7 @@ internal static class JudgementText
                 $"the framework may take {subject} to notice that its stream is silent",
             DoubtKind.UnhealthyBefore => $"the framework was not healthy before: {subject}",
             DoubtKind.NoProbe => "the probe cannot start; check the command of --probe",
+            DoubtKind.MissingCapability => subject,
             DoubtKind.TimeUsedUp => $"the mock's own delays took {subject} of the timeout",
 
             // A fallback text, since a newer mock may send a reason that this console does not

@@ -112,7 +112,8 @@ internal sealed class Recovery
         }
 
         _lacksOnlyCalm = lacksCalm;
-        if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter)
+        if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter
+            && poll.Doubt is not { Kind: DoubtKind.MissingCapability })
         {
             var failed = Verdicts.Weigh(decision.Judgement, new() { Finding = Severity.Error });
             return new(failed.Judgement, IsFinal: true) { LintError = mistake };

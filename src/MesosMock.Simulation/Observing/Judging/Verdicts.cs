@@ -50,6 +50,12 @@ internal static class Verdicts
     /// </summary>
     public static Weighed Weigh(Judgement judgement, Circumstances circumstances)
     {
+        // A mistake may be the framework's answer to a state that it cannot know.
+        if (judgement.Doubt is { Kind: DoubtKind.MissingCapability })
+        {
+            return new(judgement);
+        }
+
         var hasError = circumstances.HasLapse || circumstances.Finding == Severity.Error;
         if (circumstances.HasMistake)
         {

@@ -111,10 +111,6 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>Whether the story has too many failures for <see cref="Hits"/>.</summary>
     public bool HasMoreHits { get; init; }
 
-    /// <summary>Whether the story's ratio can end no task, since all of them keep running.
-    /// </summary>
-    public bool LacksRunTime { get; init; }
-
     /// <summary>How many jobs had finished when the story began.</summary>
     public int JobsBefore { get; init; }
 

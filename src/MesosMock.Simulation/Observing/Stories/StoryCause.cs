@@ -5,15 +5,6 @@ internal sealed class StoryCause(Simulator simulator)
 {
     public const int TasksExaminedMax = 100;
 
-    /// <summary>Why the ratios of tasks have not hit a present task.</summary>
-    private enum RatioMiss
-    {
-        None,
-        KeepsRunning,
-        HasOwnEnd,
-        AwaitsFinish,
-    }
-
     /// <summary>The fault rules that the action has added.</summary>
     public required IReadOnlyList<FaultRule> Rules { get; init; }
 
@@ -101,9 +92,6 @@ internal sealed class StoryCause(Simulator simulator)
     public bool HasNextStep =>
         !HasHitNothing && FindPlannedStep()?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax;
 
-    /// <inheritdoc cref="ActionStory.LacksRunTime"/>
-    public bool LacksRunTime => FindWhyRatiosMiss() == RatioMiss.KeepsRunning;
-
     /// <summary>A shortage has no target but the frameworks that need resources.</summary>
     private bool IsIdleShortage => Shortage is not null && AwaitsDemand;
 
@@ -178,27 +166,20 @@ internal sealed class StoryCause(Simulator simulator)
 
         // The story may list agents that were hit, but had no task.
         var unhit = NeedsTask ? "no task was hit yet" : "nothing was hit yet";
-        var miss = FindWhyRatiosMiss();
-        var why = miss switch
-        {
-            RatioMiss.KeepsRunning => $"tasks keep running without {RunTimes.Flag}",
-            RatioMiss.HasOwnEnd => "a task rule or a label says how the tasks end",
-            RatioMiss.AwaitsFinish => "a real task fails when it would finish",
-            _ => null,
-        };
-        if (why is null)
+        if (!DoAllTasksHaveOwnEnds())
         {
             return unhit;
         }
 
-        var mayHit = miss == RatioMiss.AwaitsFinish || Ratios.Any(ratio => !ratio.Key.EndsTasks);
-        return mayHit ? $"{unhit}; {why}" : $"nothing can be hit: {why}";
+        const string Why = "a task rule or a label says how the tasks end";
+        var mayHit = Ratios.Any(ratio => !ratio.Key.EndsTasks);
+        return mayHit ? $"{unhit}; {Why}" : $"nothing can be hit: {Why}";
     }
 
     /// <summary>When one of the action's ratios draws next; null if none draws at an interval.
     /// </summary>
     public Instant? FindNextDraw() => Ratios.Where(IsInEffect)
-        .Select(ratio => FindDraws(ratio.Key))
+        .Select(ratio => simulator.SettingOverrides.FindDraws(ratio.Key))
         .Min(timer => timer is { IsWaiting: true } ? timer.Due : (Instant?)null);
 
     /// <summary>The next scheduled stage of the injected failure; null if the failure is over or
@@ -258,39 +239,23 @@ internal sealed class StoryCause(Simulator simulator)
             : "the machine is not down yet";
     }
 
-    private Timer? FindDraws(EmulationSetting ratio) => ratio switch
+    /// <summary>Whether the ratios of tasks miss, since a rule or a label comes before them.
+    /// </summary>
+    private bool DoAllTasksHaveOwnEnds()
     {
-        { IsOfAgents: true } => simulator.AgentEmulation,
-        { IsOfResources: true } => simulator.ResourcePressure,
-        _ => simulator.SettingOverrides.ServiceDraws.FirstOrDefault(draws => draws.Ratio == ratio),
-    };
+        if (HasReachedTask || HasTaskRules || !HasActiveRatio(key => key.EndsTasks))
+        {
+            return false;
+        }
 
-    private RatioMiss FindWhyRatiosMiss()
-    {
         var hitsServices = simulator.SettingOverrides.ServiceDraws.Any();
-        if (HasReachedTask || HasTaskRules || hitsServices || !HasActiveRatio(key => key.EndsTasks))
-        {
-            return RatioMiss.None;
-        }
-
-        var table = simulator.FrameworkTable;
-        var frameworks = table.Known.Concat(table.Completed).Where(one => !one.IsPhantom);
-        var tasks = frameworks.SelectMany(framework => framework.Tasks);
-        if (!tasks.Any() && RunTimes.KeepsAllRunning(simulator.Options))
-        {
-            // Real tasks finish by themselves, and the reason holds for the next ones, too.
-            tasks = frameworks.SelectMany(framework => framework.CompletedTasks);
-        }
-
-        var reasons = tasks.Take(TasksExaminedMax).Select(task => task switch
-        {
-            { Plan.Ends: not null } => RatioMiss.HasOwnEnd,
-            _ when !task.KeepsRunning(simulator) => RatioMiss.None,
-            { Process: not null } when simulator.Ratios.RatioTaskFailed > 0 =>
-                RatioMiss.AwaitsFinish,
-            _ => RatioMiss.KeepsRunning,
-        }).ToList();
-        return reasons.Contains(RatioMiss.None) ? RatioMiss.None : reasons.FirstOrDefault();
+        var tasks = simulator.FrameworkTable.Known
+            .Where(framework => !framework.IsPhantom)
+            .SelectMany(framework => framework.Tasks)
+            .Take(TasksExaminedMax)
+            .ToList();
+        return tasks is not [] && tasks.TrueForAll(
+            task => task.Plan?.Ends is not null && !(hitsServices && task.KeepsRunning(simulator)));
     }
 
     private List<(Agent Agent, AgentOutage Outage)> FindOutages()

@@ -467,7 +467,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
                 : _work,
             Told = [.. simulator.Observers.Stories.Told.Of(head.Sequence).TakeLast(ToldMax)],
             HasMoreHits = Hits.IsPartial,
-            LacksRunTime = delay is not null && cause.LacksRunTime,
             JobsBefore = _jobsBefore.GetValueOrDefault(),
             HasRepeatedJobs = _hasRepeatedJobs,
             NeedsMessageChange = _needsMessageChange,

@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>Begins the story of an action that has just run: says what must happen before the
@@ -43,7 +41,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             Moment = moment,
             Kind = FindKind(),
             NeedsMessageChange = Role == ActionRole.HeldMessage,
-            Suggestion = SuggestForRatio(ratios) ?? SuggestForAgent(agents) ?? SuggestForLaunch(),
+            Suggestion = SuggestForAgent(agents) ?? SuggestForLaunch(),
         };
 
         var info = action.Action.Info;
@@ -157,30 +155,6 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         }
 
         return agents;
-    }
-
-    /// <summary>Suggests another action if the ratios cannot take effect: they decide how tasks end
-    /// by themselves, and services never do.</summary>
-    private Suggestion? SuggestForRatio(SettingValue[] ratios)
-    {
-        var endsTasks = ratios.Any(ratio => ratio.Key.EndsTasks);
-        if (!endsTasks || SetRatios.AppliesToServices(action))
-        {
-            return null;
-        }
-
-        var services = simulator.FrameworkTable.Known.SelectMany(framework => framework.Tasks)
-            .Where(task => task.State == TaskState.Running)
-            .Count(task => simulator.Observers.IsService(task));
-        if (services == 0)
-        {
-            return null;
-        }
-
-        return new(
-            $"the ratio does not affect {Counts.Of(services, "service")}",
-            $"apply it to them every {ServiceRatio.UsualInterval}",
-            $"{result.Line} --every {ServiceRatio.UsualInterval}");
     }
 
     private Suggestion? SuggestForAgent(List<Agent> agents)
