@@ -2,7 +2,6 @@ using System.Net;
 using MesosMock.Configuration;
 using MesosMock.Configuration.Keys;
 using MesosMock.Configuration.Tables;
-using MesosMock.Server.Security;
 
 namespace MesosMock.Testing;
 

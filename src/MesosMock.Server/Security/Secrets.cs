@@ -2,7 +2,7 @@ using System.Collections;
 using System.Text;
 using System.Text.RegularExpressions;
 
-namespace MesosMock.Scenarios.Supervision;
+namespace MesosMock.Server.Security;
 
 /// <summary>Decides what is printed of the framework's variables, commands and output. A value is a
 /// secret by its name or its place, and is then masked wherever else it appears.</summary>
