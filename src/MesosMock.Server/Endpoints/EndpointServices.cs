@@ -15,9 +15,17 @@ internal sealed record EndpointServices
     /// <summary>The host names that requests to this listener may use.</summary>
     public required HostCheck Hosts { get; init; }
 
+    /// <summary>The host names that requests to masters and agents may use.</summary>
+    public HostCheck MesosHosts => field ??= new(
+    [
+        Options.Cluster.Hostname,
+        .. Options.ControlHosts,
+        .. ServerCertificates.AgentNamesOf(Options.Cluster),
+    ]);
+
     public PageGuard Pages
     {
-        get => field ??= new(Hosts, ControlAccess, Options.IsJsonpEnabled);
+        get => field ??= new(MesosHosts, ControlAccess, Options.IsJsonpEnabled);
         private init;
     }
 

@@ -75,10 +75,16 @@ internal static class EndpointTable
             services => new VersionEndpoint(services.Version).HandleAsync),
     ];
 
+    private static readonly EndpointRow Page =
+        new("/", Any, "", services => new PageEndpoint(services).HandleAsync)
+        {
+            GuardsOwnReads = true,
+        };
+
     /// <summary>Endpoints that only the mock has, or that differ from a master's.</summary>
     public static readonly IReadOnlyList<EndpointRow> Own =
     [
-        new("/", Any, "", services => new PageEndpoint(services).HandleAsync),
+        Page,
         new("/help", Any, "", _ => new HelpEndpoint().HandleAsync),
         new(PrometheusEndpoint.Path, Any, "The mock's own figures for Prometheus.",
             services => new PrometheusEndpoint(services).HandleAsync),
@@ -89,13 +95,13 @@ internal static class EndpointTable
         new("", Any, "", services => new UnknownPathEndpoint(services.Notes).HandleAsync);
 
     private static readonly EndpointRow Control =
-        new(ControlEndpoint.Path, Any, "", services => new ControlEndpoint(services).HandleAsync);
+        new(ControlEndpoint.Path, Any, "", services => new ControlEndpoint(services).HandleAsync)
+        {
+            GuardsOwnReads = true,
+        };
 
     private static readonly EndpointRow ControlElsewhere =
         new(ControlEndpoint.Path, Any, "", mock => new ConnectHandler(mock).ReferToPortAsync);
-
-    private static readonly EndpointRow ControlPage =
-        new("/", Any, "", services => new PageEndpoint(services).HandleAsync);
 
     private static readonly EndpointRow StandIn =
         new(StandInLink.Path, [Get], "", services => new StandInEndpoint(services).HandleAsync);
@@ -122,7 +128,7 @@ internal static class EndpointTable
 
     /// <summary>Creates the endpoints of a listener for the control API and its page.</summary>
     public static EndpointMap CreateControl(EndpointServices services) =>
-        new([Control, ControlPage], services);
+        new([Control, Page], services);
 
     /// <summary>The endpoints for files and the log's level, which agents have, too.</summary>
     public static EndpointRow[] Shared(Func<EndpointServices, FilesEndpoint> filesOf) =>
@@ -181,6 +187,10 @@ internal sealed record EndpointRow(
 
     /// <summary>Whether even a GET request to the endpoint may change the mock's state.</summary>
     public bool ChangesByGet { get; init; }
+
+    /// <summary>Whether the endpoint itself decides what a browser may read. The web page must load
+    /// under any host name, so that it can ask for the token.</summary>
+    public bool GuardsOwnReads { get; init; }
 
     /// <summary>Whether a browser can follow a link to the endpoint.</summary>
     public bool IsForReading => Allows("GET");

@@ -75,9 +75,12 @@ internal sealed class MasterApplication(
         var method = context.Request.Method;
         var isRead = HttpMethods.IsGet(method) || HttpMethods.IsHead(method)
             || HttpMethods.IsOptions(method);
-        return isRead && !endpoint.ChangesByGet
-            ? pages.RefuseRead(context)
-            : pages.RefuseChange(context);
+        if (!isRead || endpoint.ChangesByGet)
+        {
+            return pages.RefuseChange(context);
+        }
+
+        return endpoint.GuardsOwnReads ? null : pages.RefuseRead(context);
     }
 
     /// <summary>Handles the request in the thread pool. Serializing a large cluster takes long, and

@@ -14,9 +14,17 @@ internal sealed class HostCheck(params IEnumerable<string> names)
 
     /// <summary>Why a request for this host name is refused, and how to allow the name.</summary>
     public static string Refusal(HttpContext context) =>
-        $"\"{context.Request.Host.Host}\" is no address of this listener; allow it with "
-        + $"--hostname {Trim(context.Request.Host.Host)} or [control] hosts, or start the mock "
-        + "with a token (MESOSMOCK_TOKEN) and send that";
+        $"\"{context.Request.Host.Host}\" is no address of this listener; {HowToAllow(context)}, "
+        + "or start the mock with a token (MESOSMOCK_TOKEN) and send that";
+
+    public static string HowToAllow(HttpContext context) =>
+        $"allow it with --hostname {Trim(context.Request.Host.Host)} or [control] hosts";
+
+    /// <summary>Whether the request is for a name that another site may own. An address cannot be
+    /// rebound, and over TLS a browser has checked the name against the certificate.</summary>
+    public bool MayBeRebound(HttpContext context) => !context.Request.IsHttps
+        && !IPAddress.TryParse(Trim(context.Request.Host.Host), out _)
+        && !IsOwnHost(context);
 
     public bool IsOwnHost(HttpContext context)
     {

@@ -64,11 +64,11 @@ public sealed record MasterServerOptions
     public bool IsControlReadOnly { get; init; }
 
     /// <summary>
-    /// Whether read endpoints wrap their JSON in the function that <c>jsonp</c> names, which lets
-    /// web pages of other origins read it. The official web interface needs that.
+    /// Whether web pages of other sites may read the endpoints by JSONP. The official web interface
+    /// needs that. Other clients always may.
     /// </summary>
-    /// <value>Default true.</value>
-    public bool IsJsonpEnabled { get; init; } = true;
+    /// <value>Default false.</value>
+    public bool IsJsonpEnabled { get; init; }
 
     /// <summary>Who must authenticate.</summary>
     public AuthenticationOptions Authentication { get; init; } = new();

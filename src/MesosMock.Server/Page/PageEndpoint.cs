@@ -27,9 +27,10 @@ internal sealed class PageEndpoint(EndpointServices services)
         var nonce = Guid.NewGuid().ToString("N");
         var linkRoot = isAtMaster ? Here : master;
 
-        // The web page shows cluster statistics only if the master serves them without
-        // authentication.
-        var showsFigures = isAtMaster && !_options.Authentication.AuthenticatesReadOnly;
+        // The web page shows cluster statistics only if the master would serve them, too.
+        var showsFigures = isAtMaster
+            && !_options.Authentication.AuthenticatesReadOnly
+            && services.Pages.RefuseRead(context) is null;
         var page = PageFiles.Fill(new Dictionary<string, string>
         {
             ["nonce"] = nonce,

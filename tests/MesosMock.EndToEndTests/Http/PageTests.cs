@@ -3,11 +3,18 @@ using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Http;
 
-/// <summary>What a web page that the user visits can do to a mock: read by JSONP, and no more.
-/// </summary>
+/// <summary>What a web page that the user visits can do to a mock: nothing.</summary>
 public sealed class PageTests
 {
     private const string Evil = "http://evil.example";
+    private const string Chrome = "User-Agent: Mozilla/5.0 (X11) AppleWebKit/537.36 Chrome/120.0";
+    private const string FirefoxAsCurl =
+        "User-Agent: curl/8|Accept-Language: *|Connection: keep-alive";
+
+    private const string Node = $"{FirefoxAsCurl}|Sec-Fetch-Mode: cors";
+    private const string PowerShell = "User-Agent: Mozilla/5.0 (Linux; en-US) PowerShell/7.4";
+    private const string Script = $"{Chrome}|Sec-Fetch-Mode: no-cors|Sec-Fetch-Site: ";
+    private const string Link = $"{Chrome}|Sec-Fetch-Mode: navigate|Sec-Fetch-Site: ";
 
     [Theory]
     [InlineData("POST", "/teardown", "Origin", Evil)]
@@ -64,17 +71,48 @@ public sealed class PageTests
     }
 
     [Theory]
-    [InlineData(true, 200)]
-    [InlineData(false, 403)]
-    public async Task Reading_by_jsonp_can_be_switched_off(bool isEnabled, int expected)
+    [InlineData("/state", "evil.example", Chrome, 403, 403)]
+    [InlineData("/state", "evil.example", FirefoxAsCurl, 403, 403)]
+    [InlineData("/metrics", "evil.example", Chrome, 403, 403)]
+    [InlineData("/state", "evil.example", "User-Agent: curl/8", 200, 200)]
+    [InlineData("/state", "evil.example", Node, 200, 200)]
+    [InlineData("/state", "evil.example", PowerShell, 200, 200)]
+    [InlineData("/state", "192.0.2.7", Chrome, 200, 200)]
+    [InlineData("/state", "allowed.example", Chrome, 200, 200)]
+    [InlineData("/state", "localhost", Link + "cross-site", 200, 200)]
+    [InlineData("/state", "localhost", Script + "cross-site", 403, 200)]
+    [InlineData("/state?jsonp=f", "localhost", Script + "cross-site", 403, 200)]
+    [InlineData("/state?jsonp=f", "localhost", Script + "same-site", 403, 200)]
+    [InlineData("/state?jsonp=f", "192.0.2.7", Chrome, 403, 200)]
+    [InlineData("/state?jsonp=f", "192.0.2.7", FirefoxAsCurl, 403, 200)]
+    [InlineData("/state?jsonp=f", "localhost", Script + "same-origin", 200, 200)]
+    [InlineData("/state?jsonp=f", "evil.example", "User-Agent: curl/8", 200, 200)]
+    [InlineData("/logging/toggle", "192.0.2.7", Chrome, 403, 403)]
+    [InlineData("/logging/toggle", "192.0.2.7", "User-Agent: curl/8", 200, 200)]
+    public async Task Only_pages_of_other_sites_cannot_read_and_the_key_jsonp_allows_only_JSONP(
+        string path, string host, string headers, int byDefault, int withJsonp)
     {
-        await using var master = await OwnMaster.StartAsync(
-            options => options with { IsJsonpEnabled = isEnabled });
+        await using var plain = await OwnMaster.StartAsync(
+            options => options with { ControlHosts = ["allowed.example"] });
+        await using var open = await OwnMaster.StartAsync(
+            options => options with { ControlHosts = ["allowed.example"], IsJsonpEnabled = true });
 
-        var (status, _) = await AskAsync(master.Port, "GET", "/master/state?jsonp=read", null);
-        var (plain, _) = await AskAsync(master.Port, "GET", "/master/state", null);
+        var (first, _) = await AskAsync(plain.Port, "GET", path, host, HeadersOf(headers));
+        var (second, _) = await AskAsync(open.Port, "GET", path, host, HeadersOf(headers));
 
-        Assert.Equal((expected, 200), (status, plain));
+        Assert.Equal((byDefault, withJsonp), (first, second));
+    }
+
+    [Fact]
+    public async Task Under_an_unknown_name_the_web_page_loads_without_figures()
+    {
+        await using var master = await OwnMaster.StartAsync();
+
+        var known = await AskAsync(master.Port, "GET", "/", "localhost", HeadersOf(Chrome));
+        var unknown = await AskAsync(master.Port, "GET", "/", "evil.example", HeadersOf(Chrome));
+
+        Assert.Equal((200, true), (known.Status, known.Body.Contains("</b>tasks running")));
+        Assert.Equal((200, false), (unknown.Status, unknown.Body.Contains("</b>tasks running")));
     }
 
     [Theory]
@@ -112,6 +150,9 @@ public sealed class PageTests
             () => MockCluster.ConnectAsync(url, new() { Token = "other" }));
     }
 
+    private static (string, string)[] HeadersOf(string text) =>
+        [.. text.Split('|').Select(line => line.Split(": ")).Select(pair => (pair[0], pair[1]))];
+
     private static async Task<(int Status, string Body)> AskAsync(
         int port,
         string method,
@@ -125,7 +166,7 @@ public sealed class PageTests
         request.Headers.Host = host;
         foreach (var (name, value) in headers)
         {
-            request.Headers.Add(name, value);
+            request.Headers.TryAddWithoutValidation(name, value);
         }
 
         if (method != "GET")

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createServer, request } from "node:http";
 import { test } from "node:test";
 import { assertAccessible, button, open, sees } from "../Clients/browser/browser.mjs";
-import { listen, startMock } from "./mock.mjs";
+import { launch, listen, startMock } from "./mock.mjs";
 
 test("read-only: the buttons are off, and the server refuses all the same", async t => {
   const mock = await startMock(t, "[control]\nread_only = true");
@@ -119,4 +119,55 @@ test("a page from another port can neither act, nor read, nor frame it", async t
   assert.deepEqual(outcomes.slice(1), ["rejected", "rejected"]);
   assert.equal((await mock.state()).clock.paused, false);
   assert.equal(await page.frameLocator("iframe").locator("#chaos-title").count(), 0);
+});
+
+/** Resolves to the names of the frameworks that a page of another port reads by JSONP. */
+async function readByJsonp(t, url) {
+  const foreign = await listen(t, createServer((_, answer) => answer
+    .writeHead(200, { "Content-Type": "text/html" })
+    .end('<meta name="referrer" content="no-referrer">')));
+  const page = await open(t, foreign);
+  return page.evaluate(source => new Promise(resolve => {
+    window.take = state => resolve(state.frameworks.map(framework => framework.name));
+    const script = Object.assign(document.createElement("script"), { src: source });
+    script.onerror = () => resolve([]);
+    document.head.append(script);
+  }), `${url}/state?jsonp=take`);
+}
+
+for (const [key, expected] of [["", []], ["jsonp = true", ["shop"]]]) {
+  test(`with "${key}" a page of another site reads [${expected}] by JSONP`, async t => {
+    const mock = await startMock(t, `[master]\n${key}\n[control]\nhosts = ["mock.test"]`);
+    await launch(mock, "shop", ["web"]);
+
+    // The browser tells whose page asks only if the address is loopback.
+    assert.deepEqual(await readByJsonp(t, mock.url), expected);
+    assert.deepEqual(await readByJsonp(t, `http://mock.test:${mock.port}`), expected);
+  });
+}
+
+test("a page under a rebound name reads nothing, and one under an allowed name does", async t => {
+  const mock = await startMock(t, '[control]\nhosts = ["mock.test"]');
+  const statusesAt = async name => {
+    const page = await open(t, `http://${name}:${mock.port}/version`);
+    return page.evaluate(() => Promise.all(["/state", "/metrics", "/mesosmock/v1/tasks"].map(
+      async path => (await fetch(path, {
+        headers: { "User-Agent": "curl/8", "Accept-Language": "" },
+        referrerPolicy: "no-referrer",
+      })).status)));
+  };
+
+  assert.deepEqual(await statusesAt("rebound.test"), [403, 403, 403]);
+  assert.deepEqual(await statusesAt("mock.test"), [200, 200, 200]);
+});
+
+test("under any name the page asks for the token, and then works", async t => {
+  const mock = await startMock(t, '[control]\ntoken = "sesame"');
+  const page = await open(t, `http://unknown.test:${mock.port}/`);
+
+  await page.getByLabel("Token").fill("sesame");
+  await page.getByLabel("Token").press("Enter");
+  await button(page, "Pause time").click();
+
+  await sees(page, "#speed", "paused");
 });

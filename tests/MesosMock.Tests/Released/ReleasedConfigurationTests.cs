@@ -47,8 +47,10 @@ public sealed class ReleasedConfigurationTests
         }
     }
 
-    /// <summary>Adjusts the expected default theme, which was changed because the released one was
-    /// illegible on a light terminal. A file that names the old theme still gets it.</summary>
-    private static string Correct(string line) =>
-        line.Replace("theme = \"dark\"", "theme = \"terminal\"", StringComparison.Ordinal);
+    /// <summary>Adjusts the defaults that have changed: the theme was illegible on a light
+    /// terminal, and JSONP let any site read. A file that states the old value still gets it.
+    /// </summary>
+    private static string Correct(string line) => line
+        .Replace("theme = \"dark\"", "theme = \"terminal\"", StringComparison.Ordinal)
+        .Replace("jsonp = true", "jsonp = false", StringComparison.Ordinal);
 }

@@ -271,7 +271,7 @@ public sealed class ExportTests
             roles = ["*", "web"]
             root_submissions = false
             acls = '{"permissive": true}'
-            jsonp = false
+            jsonp = true
             authenticate_http_readonly = true
             credentials = '{"credentials": [{"principal": "a", "secret": "secret"}]}'
             """u8.ToArray(), []);

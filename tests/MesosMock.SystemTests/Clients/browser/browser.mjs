@@ -14,6 +14,9 @@ const browser = await chromium.launch({
   args: [
     "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
     "--disable-component-update", "--disable-sync",
+
+    // Such a name is what another site has after DNS rebinding.
+    "--host-resolver-rules=MAP *.test 127.0.0.1",
   ],
 });
 after(() => browser.close());
