@@ -31,6 +31,8 @@ internal sealed record LiveChecks(
 
     public static bool MayEndFramework(Check check) => check.MayExit || check.IsFromStart;
 
+    public static bool StopsProcess(Check check) => NeedsProcess(check) || check.IsFromStart;
+
     /// <summary>Why a check does not apply; null if it does.</summary>
     public string? FindObstacle(Check check, LiveFramework framework)
     {

@@ -22,9 +22,9 @@ internal sealed class ActionHandlers(EndpointServices services)
     }
 
     /// <summary>Runs an action line that is not forbidden.</summary>
-    public async Task<CallReply> RunAsync(string line)
+    public async Task<CallReply> RunAsync(HttpContext context, string line)
     {
-        var reply = await services.Loop.PostAsync(new Command.Act(line));
+        var reply = await services.ActAsync(context, line);
         if (reply.Content is ReplyContent.Action { Result.Facts.RuleAdded: { } rule })
         {
             services.RulesOfClients.TryAdd(rule, true);
@@ -112,7 +112,7 @@ internal sealed class ActionHandlers(EndpointServices services)
         var isTyped = IsTyped(context);
 
         // Reply only after the action has run, so that the client's next request sees its effect.
-        var reply = isTyped ? await RunAsync(line) : await RunForKeyAsync(line);
+        var reply = await (isTyped ? RunAsync(context, line) : RunForKeyAsync(context, line));
         var replaces = reply.Content is ReplyContent.Action { Result.Facts.ReplacesCluster: true };
         if (replaces)
         {
@@ -139,11 +139,11 @@ internal sealed class ActionHandlers(EndpointServices services)
             : AnswerOf(reply, isTyped);
     }
 
-    private async Task<CallReply> RunForKeyAsync(string line)
+    private async Task<CallReply> RunForKeyAsync(HttpContext context, string line)
     {
         var (chosen, refusal) =
             await services.Loop.ReadAsync(cluster => KeyActions.Choose(line, cluster.Simulator));
-        return refusal ?? await RunAsync(chosen);
+        return refusal ?? await RunAsync(context, chosen);
     }
 
     private ActionRefusal? RefuseIfForbidden(string line)

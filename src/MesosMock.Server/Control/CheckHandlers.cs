@@ -41,7 +41,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         {
             json.WriteString("unavailable"u8, host is null ? Unavailable : null);
             json.WriteObjects("checks", checks, check => Write(check, json));
-            json.WriteObjects("runs", runs, run => Write(run, json));
+            json.WriteObjects("runs", runs, run => Write(context, run, json));
         });
     }
 
@@ -68,7 +68,7 @@ internal sealed class CheckHandlers(EndpointServices services)
             return Conflict(Unavailable);
         }
 
-        return await BeginAsync(host, CheckIds.Current(id), name);
+        return await BeginAsync(context, host, CheckIds.Current(id), name);
     }
 
     public async Task<ControlAnswer?> CancelAsync(HttpContext context, JsonElement request)
@@ -93,7 +93,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         }
 
         host.Cancel(number);
-        return ControlAnswer.Create(json => Write(run, json));
+        return ControlAnswer.Create(json => Write(context, run, json));
     }
 
     /// <summary>Waits for the component that runs the <c>grade</c> checks, which is ready a moment
@@ -102,7 +102,8 @@ internal sealed class CheckHandlers(EndpointServices services)
     private async Task<ICheckHost?> FindHostAsync() =>
         services.Options.Checks is { } ready ? await ready.WaitAsync(services.Stopping) : null;
 
-    private async Task<ControlAnswer> BeginAsync(ICheckHost host, string id, string name)
+    private async Task<ControlAnswer> BeginAsync(
+        HttpContext context, ICheckHost host, string id, string name)
     {
         // Look for a running check before looking up the framework, which that check may have
         // disconnected.
@@ -133,6 +134,12 @@ internal sealed class CheckHandlers(EndpointServices services)
             return Conflict($"check {id} does not apply: {obstacle}");
         }
 
+        const string Wish = "play a check that stops the framework's process";
+        if (check.StopsProcess && services.RefuseOthers(context, Wish) is { } refusal)
+        {
+            return refusal;
+        }
+
         if (view.Clock.IsPaused)
         {
             return Conflict("time is paused; resume it, then play the check");
@@ -143,7 +150,7 @@ internal sealed class CheckHandlers(EndpointServices services)
             return Conflict("another check has just begun, or the mock is stopping");
         }
 
-        return ControlAnswer.Create(json => Write(run, json));
+        return ControlAnswer.Create(json => Write(context, run, json));
     }
 
     private static FrameworkView[] FindFrameworks(ClusterView view, string name) =>
@@ -177,7 +184,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         json.WriteBoolean("may_end_framework"u8, check.MayEndFramework);
     }
 
-    private static void Write(CheckRun run, Utf8JsonWriter json)
+    private void Write(HttpContext context, CheckRun run, Utf8JsonWriter json)
     {
         json.WriteNumber("number"u8, run.Number);
         json.WriteString("check"u8, CheckIds.Released(run.Entry.Id));
@@ -195,7 +202,12 @@ internal sealed class CheckHandlers(EndpointServices services)
         json.WriteString("note"u8, run.Note);
         json.WriteNumberOrNull("seconds_left", run.IsOver ? null : run.TimeLeft?.TotalSeconds);
         json.WriteBoolean("of_command"u8, run.IsOfCommand);
-        json.WriteObjects("steps", run.Steps, step => Write(step, json));
+
+        // The detail of a step may quote the probe.
+        var steps = run.Steps is [] || services.IsOwner(context)
+            ? run.Steps
+            : run.Steps.Select(step => step with { Detail = "" });
+        json.WriteObjects("steps", steps, step => Write(step, json));
     }
 
     private static void Write(StepView step, Utf8JsonWriter json)

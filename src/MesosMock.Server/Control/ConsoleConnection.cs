@@ -8,7 +8,8 @@ namespace MesosMock.Server.Control;
 /// events it already has. Lives as long as its connection. Snapshots are only made on request, so a
 /// slow console gets fewer.
 /// </summary>
-internal sealed class ConsoleConnection(EndpointServices services, int connectionNumber)
+internal sealed class ConsoleConnection(
+    EndpointServices services, int connectionNumber, bool isOfOwner)
 {
     // The size of one part of a large snapshot, which limits the data waiting to be sent.
     private const int AnswerSize = 512 * 1024;
@@ -23,7 +24,7 @@ internal sealed class ConsoleConnection(EndpointServices services, int connectio
     private const int PausePerCost = 20;
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
-    private readonly SnapshotWriter _writer = new();
+    private readonly SnapshotWriter _writer = new(isOfOwner ? null : OwnerGuard.TaskSecrets);
     private readonly TimeProvider _time = services.Streams.Time;
     private readonly ArrayBufferWriter<byte> _answer = new();
     private IEnumerator<ReadOnlyMemory<byte>>? _unsentPieces;
@@ -32,6 +33,8 @@ internal sealed class ConsoleConnection(EndpointServices services, int connectio
     private long _lastSentEntry;
     private long _lastSentMessage;
     private int _partNumber;
+
+    public bool IsOfOwner => isOfOwner;
 
     /// <summary>Identifies the last answer: <see cref="SnapshotHeaders.Part"/>.</summary>
     public string Part =>

@@ -57,13 +57,16 @@ internal sealed class ConsoleHandler(EndpointServices services)
         // Reuse the connection's console state only if the request names the snapshot part sent
         // last, since a proxy may carry several consoles over one connection.
         var lastReceived = RequestQuery.Of(context)["after"];
-        if (found is ConsoleConnection connection && connection.Part == lastReceived)
+        var isOfOwner = services.IsOwner(context);
+        if (found is ConsoleConnection connection
+            && connection.Part == lastReceived
+            && connection.IsOfOwner == isOfOwner)
         {
             return connection;
         }
 
         var number = Interlocked.Increment(ref _lastConnectionNumber);
-        var newConnection = new ConsoleConnection(services, number);
+        var newConnection = new ConsoleConnection(services, number, isOfOwner);
         items[Key] = newConnection;
         return newConnection;
     }

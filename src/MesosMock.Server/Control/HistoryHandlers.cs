@@ -26,8 +26,12 @@ internal sealed class HistoryHandlers(EndpointServices services)
         // Leave the socket's thread, which writing a long list would block.
         await Task.Yield();
         var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Simulator, selector));
+        var hidesSecrets = tasks is not [] && !services.IsOwner(context);
         return ControlAnswer.Create(
-            json => json.WriteObjects("tasks", tasks, task => Write(task, json)));
+            json => json.WriteObjects("tasks", tasks, task => Write(task, InfoOf(task), json)));
+
+        TaskInfo InfoOf(TaskView task) =>
+            hidesSecrets ? OwnerGuard.TaskSecrets.MaskIn(task.Info) : task.Info;
     }
 
     public async Task<ControlAnswer?> CallsAsync(HttpContext context)
@@ -49,6 +53,11 @@ internal sealed class HistoryHandlers(EndpointServices services)
             return TestHandlers.NotOfTest;
         }
 
+        if (services.RefuseOthers(context, "read the calls of frameworks") is { } refusal)
+        {
+            return refusal;
+        }
+
         var wanted = calls.Where(call => IsWanted(EnumNames<CallType>.Name(call.Type)));
         return ControlAnswer.Create(
             json => json.WriteObjects("calls", wanted, call => Write(call, json)));
@@ -67,16 +76,16 @@ internal sealed class HistoryHandlers(EndpointServices services)
         return [.. tasks.OrderBy(task => task.LaunchedAt.Ticks).Select(task => task.View)];
     }
 
-    private static void Write(TaskView task, Utf8JsonWriter json)
+    private static void Write(TaskView task, TaskInfo info, Utf8JsonWriter json)
     {
         json.WriteString("id"u8, task.Id.Value);
-        json.WriteString("name"u8, task.Info.Name);
+        json.WriteString("name"u8, info.Name);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
         json.WriteString("agent_id"u8, task.AgentId.Value);
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
-        json.WriteString("command"u8, task.Info.Command?.Value);
+        json.WriteString("command"u8, info.Command?.Value);
         json.WriteStartObject("resources"u8);
-        var scalars = task.Info.Resources.Where(resource => resource.Scalar is not null);
+        var scalars = info.Resources.Where(resource => resource.Scalar is not null);
         foreach (var name in scalars.Select(resource => resource.Name).Distinct())
         {
             json.WriteNumber(name, task.Resources.Scalar(name));
@@ -84,7 +93,7 @@ internal sealed class HistoryHandlers(EndpointServices services)
 
         json.WriteEndObject();
         json.WritePropertyName("info"u8);
-        json.WriteRawValue(WireText.Of(task.Info), skipInputValidation: true);
+        json.WriteRawValue(WireText.Of(info), skipInputValidation: true);
         json.WriteStartArray("statuses"u8);
         foreach (var state in task.History)
         {

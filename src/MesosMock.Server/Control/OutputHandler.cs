@@ -22,7 +22,8 @@ internal sealed class OutputHandler(EndpointServices services)
             return ControlAnswer.Refuse(StatusCodes.Status404NotFound, error);
         }
 
-        return ControlAnswer.Create(json =>
+        var refusal = services.RefuseOthers(context, "read the output of real tasks");
+        return refusal ?? ControlAnswer.Create(json =>
         {
             json.WriteString("sandbox"u8, output.Sandbox);
             json.WriteString("stdout"u8, output.Stdout);

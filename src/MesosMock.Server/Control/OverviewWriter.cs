@@ -36,6 +36,9 @@ internal sealed class OverviewWriter(
 
     public required IReadOnlyList<FrameworkHealth> Health { get; init; }
 
+    /// <inheritdoc cref="StateWriter.IsForOwner"/>
+    public required Func<bool> IsForOwner { get; init; }
+
     private HashSet<(FrameworkId Framework, TaskId Task)> Copies => field ??=
         [.. Health.SelectMany(one => one.Copies).Select(copy => (copy.Framework, copy.Task))];
 
@@ -53,7 +56,10 @@ internal sealed class OverviewWriter(
         json.WriteString("seed"u8, view.Options.Seed.ToString(CultureInfo.InvariantCulture));
         json.WriteBoolean("read_only"u8, services.Options.IsControlReadOnly);
         json.WriteBoolean("has_leader"u8, view.HasLeader);
-        var state = new StateWriter(view, json, offset: 0, limit: WaitsMax);
+        var state = new StateWriter(view, json, offset: 0, limit: WaitsMax)
+        {
+            IsForOwner = IsForOwner,
+        };
         state.Write("clock");
         state.Write("waits");
         json.WriteObjects(StateWriter.NoOffers, notes, Write);
@@ -315,7 +321,7 @@ internal sealed class OverviewWriter(
 
     private void Write(ActionStory story)
     {
-        StoryHandlers.Write(story, json);
+        StoryHandlers.Write(story, IsForOwner, json);
         json.WriteString("verdict_word"u8, VerdictWords.Of(story.ShownVerdict));
         json.WriteString("overlaps_text"u8, StoryOverlaps.Describe(story, view));
     }

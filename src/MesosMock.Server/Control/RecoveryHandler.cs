@@ -97,7 +97,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return before.Answer;
         }
 
-        var reply = await RunOnTargetAsync(line, startTime, cancellationToken);
+        var reply = await RunOnTargetAsync(context, line, startTime, cancellationToken);
         if (reply.Content is not ReplyContent.Action { Result.Sequence: var action })
         {
             return ActionHandlers.AnswerOf(reply);
@@ -129,7 +129,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
     /// <summary>Runs the action once it has a target. A framework with jobs is also steady
     /// between two tasks, when there is none.</summary>
     private async Task<CallReply> RunOnTargetAsync(
-        string line, TimeSpan limit, CancellationToken cancellationToken)
+        HttpContext context, string line, TimeSpan limit, CancellationToken cancellationToken)
     {
         var time = services.Streams.Time;
         var start = time.GetTimestamp();
@@ -139,7 +139,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
             {
                 // If the action is refused, check again whether to wait and retry: the last batch
                 // task may have ended since the last poll.
-                var reply = await _actions.RunAsync(line);
+                var reply = await _actions.RunAsync(context, line);
                 if (reply.IsSuccess || !await MayWaitAsync())
                 {
                     return reply;
@@ -185,7 +185,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         var failed = new FailedExpectation(
             $"within {question.Timeout?.TotalSeconds:0.###} s",
             expected,
-            wait.Expression.FindUnmet(),
+            wait.Expression.FindUnmet(hidesOutput: !services.IsOwner(context)),
             After: null);
         var doubt = exitCode is null ? steady.Judgement.Doubt : null;
         var answer = doubt is { Kind: DoubtKind.NotInjected } miss

@@ -52,14 +52,14 @@ internal sealed class StateHandlers(EndpointServices services)
             ? new OverviewQuery(query["match"] ?? "", after, story)
             : null;
         string[] orderedParts = [.. Parts.Intersect(parts)];
-        return await ShowAsync(orderedParts, offset, limit, overview);
+        return await ShowAsync(context, orderedParts, offset, limit, overview);
     }
 
     public Task<ControlAnswer?> FaultsAsync(HttpContext context) =>
-        ShowAsync(["faults"], offset: 0, limit: int.MaxValue, overview: null);
+        ShowAsync(context, ["faults"], offset: 0, limit: int.MaxValue, overview: null);
 
     private async Task<ControlAnswer?> ShowAsync(
-        string[] parts, int offset, int limit, OverviewQuery? overview)
+        HttpContext context, string[] parts, int offset, int limit, OverviewQuery? overview)
     {
         var health = overview is not null || parts.Contains(HealthJson.Member)
             ? await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveHealth())
@@ -86,6 +86,7 @@ internal sealed class StateHandlers(EndpointServices services)
                 Reasons = reasons,
                 Jobs = jobs,
                 Health = health,
+                IsForOwner = IsForOwner,
             };
             foreach (var part in parts)
             {
@@ -94,10 +95,16 @@ internal sealed class StateHandlers(EndpointServices services)
 
             if (overview is not null)
             {
-                new OverviewWriter(view, json, overview, tested) { Health = health }
-                    .Write(_run, notes, timeline, services);
+                var page = new OverviewWriter(view, json, overview, tested)
+                {
+                    Health = health,
+                    IsForOwner = IsForOwner,
+                };
+                page.Write(_run, notes, timeline, services);
             }
         });
+
+        bool IsForOwner() => services.IsOwner(context);
     }
 
     /// <summary>Finds why frameworks get no offer. Programs poll the whole state, so a large

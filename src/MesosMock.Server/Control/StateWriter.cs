@@ -17,6 +17,9 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
     /// <summary>The present health of the frameworks, which snapshots for programs lack.</summary>
     public IReadOnlyList<FrameworkHealth> Health { get; init; } = [];
 
+    /// <summary>Whether the reader is the mock's owner; asked only for private parts.</summary>
+    public required Func<bool> IsForOwner { get; init; }
+
     public static string StateOf(FrameworkView framework) =>
         framework.IsConnected ? "connected" : "disconnected";
 
@@ -213,6 +216,7 @@ internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int off
         json.WriteNumber("fault"u8, held.Rule);
         json.WriteString("since"u8, JournalJson.TimeOf(held.Since));
         json.WritePropertyName("message"u8);
-        json.WriteRawValue(held.ToJson());
+        var shown = IsForOwner() ? held : held.WithoutPrivateParts(OwnerGuard.TaskSecrets);
+        json.WriteRawValue(shown.ToJson());
     }
 }

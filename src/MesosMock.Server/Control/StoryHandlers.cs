@@ -9,8 +9,12 @@ namespace MesosMock.Server.Control;
 /// action.</summary>
 internal sealed class StoryHandlers(EndpointServices services)
 {
-    public static void Write(ActionStory story, Utf8JsonWriter json)
+    /// <param name="whole">The story.</param>
+    /// <param name="isForOwner">Asked only if the story has private parts.</param>
+    /// <param name="json">Gets the members of the story.</param>
+    public static void Write(ActionStory whole, Func<bool> isForOwner, Utf8JsonWriter json)
     {
+        var story = whole.HasPrivateParts() && !isForOwner() ? whole.WithoutPrivateParts() : whole;
         json.WriteNumber("seq"u8, story.Sequence);
         json.WriteString("time"u8, JournalJson.TimeOf(story.Time));
         json.WriteString("action"u8, story.Line);
@@ -48,7 +52,7 @@ internal sealed class StoryHandlers(EndpointServices services)
     {
         if (RequestQuery.Of(context)["seq"] is not { } text)
         {
-            return AnswerOf((await services.Loop.TakeViewAsync()).Stories);
+            return AnswerOf(context, (await services.Loop.TakeViewAsync()).Stories);
         }
 
         if (!long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var seq))
@@ -69,11 +73,12 @@ internal sealed class StoryHandlers(EndpointServices services)
                     + "except those on time and on files");
         }
 
-        return AnswerOf(stories);
+        return AnswerOf(context, stories);
     }
 
-    private static ControlAnswer AnswerOf(IEnumerable<ActionStory> stories) => ControlAnswer.Create(
-        json => json.WriteObjects("stories", stories, story => Write(story, json)));
+    private ControlAnswer AnswerOf(HttpContext context, IEnumerable<ActionStory> stories) =>
+        ControlAnswer.Create(json => json.WriteObjects(
+            "stories", stories, story => Write(story, () => services.IsOwner(context), json)));
 
     private static double SecondsOf(TimeSpan span) => Math.Round(span.TotalSeconds, 3);
 }

@@ -80,6 +80,11 @@ internal sealed class TestHandlers(EndpointServices services)
             return NotOfTest;
         }
 
+        if (services.RefuseOthers(context, "see the evidence") is { } refusal)
+        {
+            return refusal;
+        }
+
         if (services.Options.Scheduler is { } supervisor)
         {
             // Wait for the supervisor's next loop iteration, which publishes the framework's
@@ -117,6 +122,11 @@ internal sealed class TestHandlers(EndpointServices services)
             return NotOfTest;
         }
 
+        if (services.RefuseOthers(context, "stop it") is { } refusal)
+        {
+            return refusal;
+        }
+
         // The response must be sent before the listeners close.
         await ControlAnswer.Create(_ => { }).SendAsync(context);
         await context.Response.CompleteAsync();
@@ -147,6 +157,11 @@ internal sealed class TestHandlers(EndpointServices services)
         if (services.Options.Tests is not { } hostReady)
         {
             return NotOfTest;
+        }
+
+        if (services.RefuseOthers(context, "play its test") is { } refusal)
+        {
+            return refusal;
         }
 
         using var stop = services.CreateStop(context);

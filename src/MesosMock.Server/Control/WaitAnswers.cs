@@ -174,7 +174,13 @@ internal sealed class WaitAnswers(EndpointServices services)
     {
         var view = other?.View ?? await services.Loop.TakeViewAsync();
         var journal = other?.Journal ?? services.Journal;
-        if (view.Scheduler is { } scheduler)
+        var notes = await FindNotesAsync();
+        if (view.Scheduler is not null && !services.IsOwner(context))
+        {
+            failed = failed with { Started = [Describe(view.Scheduler.WithoutPrivateParts())] };
+            notes = [.. notes, PrivateParts.Note];
+        }
+        else if (view.Scheduler is { } scheduler)
         {
             var started = Describe(scheduler);
             failed = failed with { Started = [started] };
@@ -192,7 +198,7 @@ internal sealed class WaitAnswers(EndpointServices services)
         return FailureText.Format(
             failed with
             {
-                Notes = await FindNotesAsync(),
+                Notes = notes,
                 Repeat = [$"start the mock with --seed {view.Options.Seed}"],
                 JournalFile = journalFile,
             },

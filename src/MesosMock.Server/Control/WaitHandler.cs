@@ -155,7 +155,7 @@ internal sealed class WaitHandler(EndpointServices services)
                 ? $"within {asked.Timeout.TotalSeconds:0.###} s"
                 : "so far",
             asked.IsNever ? $"never {asked.Expression}" : asked.Expression,
-            hasHeld ? [] : wait.Expression.FindUnmet(),
+            hasHeld ? [] : wait.Expression.FindUnmet(hidesOutput: !services.IsOwner(context)),
             wait.After);
 
         if (exitCode is not null)

@@ -98,12 +98,14 @@ internal sealed class RequestWatch(EndpointServices services)
         }
     }
 
-    /// <summary>Notes a valid SUBSCRIBE that is refused for a header.</summary>
-    public void OnRefused(HttpContext context, Call subscribe, RequestMistake mistake, int status)
+    /// <summary>Notes a valid call that is refused for a header, or for its sender.</summary>
+    public void OnRefused(HttpContext context, Call call, RequestMistake mistake, int status)
     {
-        var sender = SenderOf(context, subscribe.Subscribe?.FrameworkInfo.Name);
-        var call = RequestMistake.NameCall(CallType.Subscribe, sender.Framework);
-        context.Features.Set(Notes.AddRefusal(mistake.AsRefusal(call, status), sender));
+        var framework = call.Subscribe?.FrameworkInfo.Name
+            ?? services.Hub.FrameworkOf(SchedulerEndpoint.StreamIdOf(context));
+        var sender = SenderOf(context, framework);
+        var name = RequestMistake.NameCall(call.Type, sender.Framework);
+        context.Features.Set(Notes.AddRefusal(mistake.AsRefusal(name, status), sender));
     }
 
     /// <summary>Notes a request to the scheduler API that is refused for its credentials.</summary>

@@ -40,6 +40,10 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         {
             await SubscribeAsync(context, WithPrincipal(call, principal));
         }
+        else if (services.Options.Cluster.RunsTasks && Launches(call))
+        {
+            await LaunchRealTasksAsync(context, call, principal);
+        }
         else
         {
             await CallAsync(context, call, principal);
@@ -56,6 +60,9 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
     private static Func<Call, string?> CreateValidator(string principal) =>
         call => CallValidation.Validate(call, principal);
+
+    private static bool Launches(Call call) => call.Accept is { } accept
+        && accept.Operations.Any(one => one.Launch is not null || one.LaunchGroup is not null);
 
     /// <summary>A framework that names no principal gets the authenticated principal.</summary>
     private static Call WithPrincipal(Call call, string? principal)
@@ -121,6 +128,24 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
 
         var reply = await services.PostAsync(context, new Command.Knock(call));
         return reply.Content is ReplyContent.Spoilt ? reply : null;
+    }
+
+    /// <summary>Differs from Mesos, where anybody may launch: these tasks run as the mock's user.
+    /// Each call is checked, since anybody can learn the id of a stream.</summary>
+    private async Task LaunchRealTasksAsync(HttpContext context, Call call, string? principal)
+    {
+        // Leave the socket's thread, which the search for the connection's user would block.
+        await Task.Yield();
+        if (principal is not null || services.IsOwner(context))
+        {
+            await CallAsync(context, call, principal);
+            return;
+        }
+
+        var mistake = RequestMistake.OtherUser;
+        var reply = CallReply.Forbidden($"{mistake.Cause}; {mistake.Remedy}");
+        _watch.OnRefused(context, call, mistake, reply.Status);
+        await Calls.RefuseAsync(context, reply, StreamIdOf(context));
     }
 
     private async Task CallAsync(HttpContext context, Call call, string? principal)

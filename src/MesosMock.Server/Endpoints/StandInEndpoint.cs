@@ -8,7 +8,8 @@ namespace MesosMock.Server.Endpoints;
 /// <summary>
 /// The endpoint where stand-ins for <c>mesos-agent</c> register. Only a stand-in for
 /// <c>mesos-master</c> has it. Like a master by default, it requires no Mesos credential. It
-/// accepts only agents on this computer, and requires the control API's token if there is one.
+/// accepts only agents on this computer. Their flags can name files, so they must have the control
+/// API's token if there is one, and else be of the mock's user or of root.
 /// </summary>
 internal sealed class StandInEndpoint(EndpointServices services)
 {
@@ -22,9 +23,10 @@ internal sealed class StandInEndpoint(EndpointServices services)
         var upgrade = context.Features.Get<IHttpUpgradeFeature>();
         var isLocal = context.Connection.RemoteIpAddress is { } peer && LocalHttp.IsLocal(peer);
         var isAgent = context.Request.Headers.Upgrade == StandInLink.Protocol;
-        var lacksToken = services.Options.ControlToken is not null
-            && !services.ControlAccess.IsGrantedTo(context);
-        if (upgrade is not { IsUpgradableRequest: true } || !isLocal || !isAgent || lacksToken)
+        var isTrusted = services.Options.ControlToken is null
+            ? PeerUsers.Of(context) != PeerUser.Other
+            : services.ControlAccess.IsGrantedTo(context);
+        if (upgrade is not { IsUpgradableRequest: true } || !isLocal || !isAgent || !isTrusted)
         {
             await PlainResponse.SendEmpty(context, StatusCodes.Status403Forbidden);
             return;

@@ -2,10 +2,14 @@ using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Http;
 
-/// <summary>What a proxy says about the URL that its client has used. The values only shape the
-/// answer to the same request, so it does not matter who has sent them.</summary>
+/// <summary>What a proxy says about its client's request. The values only shape the answer to the
+/// same request, and give no rights, so it does not matter who has sent them.</summary>
 internal static class ForwardedHeaders
 {
+    /// <summary>Whether a request has any header that proxies add.</summary>
+    public static bool IsForwarded(HttpContext context) =>
+        context.Request.Headers.Keys.Any(IsAddedByProxy);
+
     /// <summary>The scheme by which the client has reached the first proxy, or else the mock.
     /// </summary>
     public static string SchemeOf(HttpContext context, bool hasTls)
@@ -27,4 +31,8 @@ internal static class ForwardedHeaders
         context.Request.Headers["X-Forwarded-Prefix"] is [['/', ..] prefix]
             ? new PathString(prefix.TrimEnd('/')).ToUriComponent()
             : "";
+
+    private static bool IsAddedByProxy(string header) =>
+        header.StartsWith("X-Forwarded-", StringComparison.OrdinalIgnoreCase)
+        || header.ToUpperInvariant() is "FORWARDED" or "VIA" or "X-REAL-IP";
 }

@@ -50,6 +50,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // failed.
     private string? _hostFailure;
 
+    // Whether the sender of the current action is the mock's owner; null for the mock itself.
+    private Func<bool>? _isOfOwner;
+
     // Written only by the thread that currently runs the loop.
     private long _commands;
     private long _ticks;
@@ -76,7 +79,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             hub.ShowIntercepted(framework.StreamId, message, interference);
         cluster.Simulator.CarryOutNow = effect =>
         {
-            _hostFailure = CarryOutNow(effect);
+            _hostFailure = RefuseOthers(effect) ?? CarryOutNow(effect);
             return _hostFailure;
         };
         _tick = Tick;
@@ -137,6 +140,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <returns>The reply; the command's effects have left the loop or are about to.</returns>
     public ValueTask<CallReply> PostAsync(Command command, MasterLifetime? master = null) =>
         EnterAsync(new MailboxEntry { Command = command, Master = master });
+
+    /// <summary>Posts the action of a client.</summary>
+    /// <param name="action">The action.</param>
+    /// <param name="isOfOwner">Whether the client is the mock's owner. The loop asks only if the
+    /// action is about to write a file or to change the framework's process.</param>
+    public ValueTask<CallReply> PostAsync(Command.Act action, Func<bool> isOfOwner) =>
+        EnterAsync(new MailboxEntry { Command = action, IsOfOwner = isOfOwner });
 
     /// <summary>Reads the cluster's state in a separate turn of the loop, after due timers have
     /// fired.</summary>
@@ -392,11 +402,29 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
         Lint?.BeforeCommand(command);
         Scheduler?.ListProcessesIfNeeded(command);
+        _isOfOwner = posted.IsOfOwner;
         var reply = _log is null ? _cluster.Apply(command) : ApplyAndRecord(command, now, _log);
+        _isOfOwner = null;
 
         // Timers that the command made due at this moment fire in this turn.
         AdvanceTo(now);
         return reply;
+    }
+
+    /// <summary>All ways to the process and to files lead here, also that of an undo.</summary>
+    /// <returns>Why the sender of the action may not cause the effect; null if it may.</returns>
+    private string? RefuseOthers(Effect effect)
+    {
+        var changesProcess =
+            effect is Effect.ChangeScheduler or Effect.ReplayStory or Effect.ResetCluster;
+        var isPrivate = !changesProcess || Scheduler is { HasProcess: true };
+        if (!isPrivate || _isOfOwner is null || _isOfOwner())
+        {
+            return null;
+        }
+
+        return PrivateParts.OnlyOwnerMay(
+            changesProcess ? "stop or start the framework's process" : "write its files");
     }
 
     /// <returns>Why the effect failed; null if it succeeded.</returns>
@@ -509,6 +537,8 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         public Command? Command { get; init; }
 
         public MasterLifetime? Master { get; init; }
+
+        public Func<bool>? IsOfOwner { get; init; }
 
         public Action<Cluster>? Read { get; init; }
     }

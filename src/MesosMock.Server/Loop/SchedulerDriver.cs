@@ -15,6 +15,8 @@ internal sealed class SchedulerDriver(
     /// crash. Thread-safe.</summary>
     public bool IsExitExpected { get; set; }
 
+    public bool HasProcess => Watch.View is not null;
+
     private SchedulerWatch Watch => simulator.Observers.Scheduler;
 
     public void Update()

@@ -13,6 +13,7 @@ internal enum RequestFlaw
     WrongPath,
     OperatorPath,
     Credentials,
+    OtherUser,
     Method,
     NoContentType,
     ContentTypeParameter,
@@ -54,6 +55,11 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
         RequestFlaw.StreamId,
         "it has a Mesos-Stream-Id",
         "send this header with all calls but SUBSCRIBE");
+
+    public static RequestMistake OtherUser { get; } = new(
+        RequestFlaw.OtherUser,
+        "only the user who started the mock may launch real tasks",
+        "run the framework as that user, or let it authenticate");
 
     public static RequestMistake TooLong { get; } =
         new(RequestFlaw.TooLong, "its body is too long", "see [master] max_body_bytes");

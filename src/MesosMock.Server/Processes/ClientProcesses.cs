@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Net;
 using MesosMock.Simulation.Stories;
 
@@ -8,16 +7,6 @@ namespace MesosMock.Server.Processes;
 /// of the same user and network; see proc(5).</summary>
 internal sealed class ClientProcesses(TimeProvider time)
 {
-    // The columns of /proc/net/tcp.
-    private const int LocalColumn = 1;
-    private const int RemoteColumn = 2;
-    private const int StateColumn = 3;
-    private const int InodeColumn = 9;
-
-    // Linux include/net/tcp_states.h.
-    private const string Established = "01";
-    private const string Listening = "0A";
-
     // A process with this device is the network of a container, as slirp4netns and pasta are.
     private const string TunnelDevice = "/dev/net/tun";
 
@@ -39,8 +28,7 @@ internal sealed class ClientProcesses(TimeProvider time)
             return ClientProcess.Hidden;
         }
 
-        // A socket for both IP versions, as in Java and .NET, is in the table of IPv6.
-        List<SocketRow> sockets = [.. ReadSockets("tcp"), .. ReadSockets("tcp6")];
+        List<SocketRow> sockets = [.. SocketTable.Read()];
         if (FindSocket(sockets, client, serverPort) is not { } socket)
         {
             return ClientProcess.Hidden;
@@ -84,36 +72,13 @@ internal sealed class ClientProcesses(TimeProvider time)
         }
     }
 
-    private static IEnumerable<SocketRow> ReadSockets(string table) =>
-        Read(() => File.ReadAllLines($"/proc/net/{table}"))
-            .Skip(1) // the heading
-            .Select(line => line.Split(' ', StringSplitOptions.RemoveEmptyEntries))
-            .Where(row => row.Length > InodeColumn && row[StateColumn] is Established or Listening)
-            .Select(row => new SocketRow(
-                row[LocalColumn],
-                row[RemoteColumn],
-                IsListening: row[StateColumn] == Listening,
-                Link: $"socket:[{row[InodeColumn]}]"));
-
     private static SocketRow? FindSocket(List<SocketRow> sockets, IPEndPoint client, int serverPort)
     {
-        var mapped = client.Address.MapToIPv6();
-        var plain = mapped.IsIPv4MappedToIPv6 ? FindFrom(mapped.MapToIPv4()) : null;
-        return plain ?? FindFrom(mapped);
-
-        SocketRow? FindFrom(IPAddress address)
-        {
-            var local = $"{HexOf(address)}:{client.Port:X4}";
-            var remotePort = $":{serverPort:X4}";
-            return sockets.Find(socket => socket.Local == local
-                && socket.Remote.EndsWith(remotePort, StringComparison.Ordinal));
-        }
+        var spellings = SocketTable.SpellingsOf(client.Address, client.Port);
+        var remotePort = $":{serverPort:X4}";
+        return sockets.Find(socket => spellings.Contains(socket.Local)
+            && socket.Remote.EndsWith(remotePort, StringComparison.Ordinal));
     }
-
-    /// <summary>The kernel prints each four bytes of an address as one number.</summary>
-    private static string HexOf(IPAddress address) => string.Concat(address.GetAddressBytes()
-        .Chunk(sizeof(uint))
-        .Select(word => $"{BinaryPrimitives.ReadUInt32LittleEndian(word):X8}"));
 
     private static IEnumerable<string> ListFiles(int process) =>
         Read(() => Directory.GetFileSystemEntries($"/proc/{process}/fd"))
@@ -135,14 +100,8 @@ internal sealed class ClientProcesses(TimeProvider time)
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The process has ended or belongs to another user, or the kernel has no IPv6.
+            // The process has ended or belongs to another user.
             return [];
         }
-    }
-
-    /// <summary>A TCP socket, whose link is its name among the open files of a process.</summary>
-    private sealed record SocketRow(string Local, string Remote, bool IsListening, string Link)
-    {
-        public string Port => Local[Local.IndexOf(':')..];
     }
 }

@@ -37,14 +37,6 @@ internal static class RealTaskSetup
                 + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks";
         }
 
-        // An open control API is unsafe with real tasks: it can change a held ACCEPT, and so the
-        // command that a task runs.
-        if (IsControlOpen(options))
-        {
-            return $"{Flag} would let everybody who reaches the control API at "
-                + $"{options.ControlAddress} run programs; set [control] token, or another ip";
-        }
-
         if (agents > ClusterOptions.ListeningAgentsMax)
         {
             return $"{Flag} is for at most {ClusterOptions.ListeningAgentsMax} agents, and there "
@@ -95,19 +87,6 @@ internal static class RealTaskSetup
                 Agents = [.. cluster.Agents.Select(group => WithResolvableName(group, hostname))],
             },
         };
-    }
-
-    private static bool IsControlOpen(MasterServerOptions options)
-    {
-        if (!options.IsControlEnabled || options.ControlToken is not null)
-        {
-            return false;
-        }
-
-        var hasNoCredentials =
-            options.Authentication is { Credentials.Count: 0, JwtSecretKey.IsEmpty: true };
-        var address = options.ControlAddress ?? options.Address;
-        return hasNoCredentials && !IPAddress.IsLoopback(address);
     }
 
     private static bool HasExternalIp(AgentGroupOptions group) =>

@@ -29,7 +29,7 @@ internal sealed class ActionRunner(Simulator simulator)
     {
         var line = simulator.Options.IsOfOlderRecord
             ? ActionFormatter.OfOlderRecord(parsed)
-            : ActionFormatter.Of(parsed);
+            : ActionFormatter.Of(MessageActions.WithoutSecrets(parsed, simulator));
         simulator.Observers.OnAction(parsed.Action.Info);
         var sequence = simulator.Journal.Act(line);
         var details = new ActionDetails { Clock = simulator.Clock };

@@ -27,7 +27,7 @@ internal sealed partial class OptionsJson : JsonSerializerContext
             ChangedKeys = changedKeys,
             Design = design ?? ExpectationCopies.DesignOf(changedKeys ?? []),
             Changes = changes ?? ExpectationChanges.None,
-            Rerun = codec.PartOrNull(source?.Rerun, CopyRerun),
+            Rerun = codec.PartOrNull(codec.Private(source?.Rerun), CopyRerun),
         };
     }
 

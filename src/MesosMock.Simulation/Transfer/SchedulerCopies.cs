@@ -5,19 +5,7 @@ namespace MesosMock.Simulation.Transfer;
 internal static class SchedulerCopies
 {
     public static SchedulerView Of(ViewCodec codec, SchedulerView? source) =>
-        new(codec.Text(source?.Command))
-        {
-            State = codec.Number(source?.State),
-            ExitCode = codec.NumberOrNull(source?.ExitCode),
-            Output = codec.List(source?.Output, CopyLine),
-            LastLines = codec.List(source?.LastLines, (part, line) => part.Text(line, "line")),
-            Played = codec.PartOrNull(source?.Played, CopyPlayed),
-            Prompt = codec.TextOrNull(source?.Prompt),
-            LikelyCause = codec.TextOrNull(source?.LikelyCause),
-            IsSuspended = codec.Flag(source?.IsSuspended),
-            IsCauseRefusal = codec.Flag(source?.IsCauseRefusal),
-            Framework = codec.TextOrNull(source?.Framework),
-        };
+        CopyProcess(codec, codec.HidesPrivateParts ? source?.WithoutPrivateParts() : source);
 
     public static FrameworkFlags CopyFlags(ViewCodec codec, FrameworkFlags? source) => new(
         codec.TextOrNull(source?.Work),
@@ -46,6 +34,21 @@ internal static class SchedulerCopies
     public static ClusterOrigin CopyOrigin(ViewCodec codec, ClusterOrigin? source) => new(
         codec.Number(source?.Resets),
         codec.List(source?.EarlierFrameworks, (part, id) => new(part.Name(id.Value, "id"))));
+
+    private static SchedulerView CopyProcess(ViewCodec codec, SchedulerView? source) =>
+        new(codec.Text(source?.Command))
+        {
+            State = codec.Number(source?.State),
+            ExitCode = codec.NumberOrNull(source?.ExitCode),
+            Output = codec.List(source?.Output, CopyLine),
+            LastLines = codec.List(source?.LastLines, (part, line) => part.Text(line, "line")),
+            Played = codec.PartOrNull(source?.Played, CopyPlayed),
+            Prompt = codec.TextOrNull(source?.Prompt),
+            LikelyCause = codec.TextOrNull(source?.LikelyCause),
+            IsSuspended = codec.Flag(source?.IsSuspended),
+            IsCauseRefusal = codec.Flag(source?.IsCauseRefusal),
+            Framework = codec.TextOrNull(source?.Framework),
+        };
 
     private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
         codec.Number(source?.Number),

@@ -20,7 +20,14 @@ public sealed class SnapshotWriter
 
     /// <summary>Creates a snapshot writer for a remote console that has received nothing
     /// yet.</summary>
-    public SnapshotWriter() => _writer = new(_objects, _output);
+    public SnapshotWriter()
+        : this(secrets: null)
+    {
+    }
+
+    /// <param name="secrets">See <see cref="ViewCodec.Secrets"/>.</param>
+    internal SnapshotWriter(TaskSecrets? secrets) =>
+        _writer = new(_objects, _output) { Secrets = secrets };
 
     /// <summary>The number of shared snapshot objects that the remote reader has.</summary>
     internal int ObjectCount => _objects.Count;
@@ -101,7 +108,7 @@ public sealed class SnapshotWriter
             return;
         }
 
-        var releaser = new ViewReleaser(_objects);
+        var releaser = new ViewReleaser(_objects) { Secrets = _writer.Secrets };
         Shapes.Snapshot.Walk(releaser, snapshot);
         if (releaser.Forgotten.Count == 0)
         {

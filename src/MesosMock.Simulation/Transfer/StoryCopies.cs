@@ -3,8 +3,9 @@ namespace MesosMock.Simulation.Transfer;
 /// <summary>Serializes the stories of actions for a remote console, property by property.</summary>
 internal static class StoryCopies
 {
-    public static ActionStory Of(ViewCodec codec, ActionStory? source)
+    public static ActionStory Of(ViewCodec codec, ActionStory? whole)
     {
+        var source = codec.HidesPrivateParts ? whole?.WithoutPrivateParts() : whole;
         var story = new ActionStory(
             codec.Number(source?.Sequence),
             codec.Number(source?.Time),
@@ -192,7 +193,8 @@ internal static class StoryCopies
         IsFinal = codec.Flag(source?.IsFinal),
         Detail = codec.Text(source?.Detail),
         Guess = codec.Number(source?.Guess),
-        Output = codec.List(source?.Output, (part, item) => part.Text(item, "line")),
+        Output = codec.List(
+            codec.Private(source?.Output), (part, item) => part.Text(item, "line")),
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
         Labels = codec.List(source?.Labels, RecordCopies.CopyLabel),
         BeginsWithOwner = codec.Flag(source?.BeginsWithOwner),

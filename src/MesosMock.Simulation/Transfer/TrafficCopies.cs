@@ -28,7 +28,7 @@ internal static class TrafficCopies
         Answer = codec.Text(source?.Answer),
         Latency = codec.Number(source?.Latency),
         Headers = codec.List(source?.Headers, RecordCopies.Of),
-        Body = codec.Memory(source?.Body ?? default),
+        Body = codec.Memory(codec.Private(source?.Body) ?? default),
         Message = CopyTrafficMessage(codec, source?.Message),
         Interference = codec.PartOrNull(source?.Interference, CopyInterference),
         Method = codec.TextOrNull(source?.Method),

@@ -25,11 +25,21 @@ internal abstract class ViewCodec
 {
     private readonly ArrayBufferWriter<byte> _message = new();
 
+    /// <summary>Masks the messages for a reader who is not the mock's owner; null for the owner.
+    /// </summary>
+    public TaskSecrets? Secrets { get; init; }
+
+    /// <summary>Whether the reader gets only what <see cref="PrivateParts"/> leaves.</summary>
+    public bool HidesPrivateParts => Secrets is not null;
+
     protected virtual bool IsReading => false;
 
     /// <summary>Whether values are written. A codec that neither writes nor reads only visits
     /// them.</summary>
     protected virtual bool IsWriting => false;
+
+    /// <summary>A value that only the mock's owner gets; the default for other readers.</summary>
+    public T? Private<T>(T? value) => HidesPrivateParts ? default : value;
 
     public bool Flag(bool? value, [CallerArgumentExpression(nameof(value))] string name = "")
     {
@@ -400,7 +410,8 @@ internal abstract class ViewCodec
         {
             _message.ResetWrittenCount();
             WireCodec.Write(value!, WireFormat.Protobuf, _message); // null only when reading
-            CopyBlock(_message.WrittenSpan);
+            var bytes = _message.WrittenSpan;
+            CopyBlock(Secrets is null ? bytes : Secrets.MaskIn(bytes, T.Descriptor));
         }
 
         return value!; // as above

@@ -40,7 +40,8 @@ public sealed partial class ClusterView
         UnknownFrameworks = codec.List(
             source?.UnknownFrameworks, (part, name) => part.Text(name, "name"));
         Breaks = codec.SharedOrNull(Shapes.Breaks, source?.Breaks);
-        FrameworkFlags = codec.PartOrNull(source?.FrameworkFlags, SchedulerCopies.CopyFlags);
+        FrameworkFlags = codec.PartOrNull(
+            codec.Private(source?.FrameworkFlags), SchedulerCopies.CopyFlags);
         OfferReport = codec.PartOrNull(source?.OfferReport, OfferCopies.CopyReport);
         UnrecoveredFrameworks = codec.Views(Shapes.Frameworks, source?.UnrecoveredFrameworks);
         Amounts = codec.List(source?.Amounts, RecordCopies.Of);

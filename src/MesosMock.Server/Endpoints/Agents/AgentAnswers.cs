@@ -16,6 +16,12 @@ internal sealed class AgentAnswers(EndpointServices services, HttpContext contex
             return (await SetLevelAsync(set), null);
         }
 
+        if (call.Type is CallType.ListFiles or CallType.ReadFile
+            && services.RefuseSandboxes(context) is { } refusal)
+        {
+            return (refusal, null);
+        }
+
         var agent = await AgentReader.ReadAsync(services, context);
         var (reply, response) = call switch
         {

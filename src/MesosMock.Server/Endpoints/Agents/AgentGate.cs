@@ -9,13 +9,6 @@ internal sealed class AgentGate(EndpointServices services) : IRequestGate
 
     private readonly CallReader _calls = new(services);
 
-    private HostCheck Hosts => field ??= new(
-    [
-        services.Options.Cluster.Hostname,
-        .. services.Options.ControlHosts,
-        .. ServerCertificates.AgentNamesOf(services.Options.Cluster),
-    ]);
-
     public Task? Answer(ServedEndpoint endpoint, HttpContext context)
     {
         var options = services.Options;
@@ -34,13 +27,16 @@ internal sealed class AgentGate(EndpointServices services) : IRequestGate
         // Guard against DNS rebinding, with which a web page could read real sandboxes.
         var hasOpenSandboxes =
             options.Cluster.RunsTasks && !options.Authentication.AuthenticatesAtAgents;
-        if (hasOpenSandboxes && !Hosts.IsOwnHost(context))
+        if (hasOpenSandboxes && !services.MesosHosts.IsOwnHost(context))
         {
             var text = $"\"{context.Request.Host.Host}\" is no address of this agent";
             return _calls.RefuseAsync(context, CallReply.Forbidden(text));
         }
 
-        return null;
+        var readsFiles = endpoint.Row.Path.StartsWith("/files/", StringComparison.Ordinal);
+        return readsFiles && services.RefuseSandboxes(context) is { } refusal
+            ? _calls.RefuseAsync(context, refusal)
+            : null;
     }
 
     /// <summary>The authentication realm of an agent's endpoint (src/slave/slave.cpp,

@@ -51,6 +51,14 @@ internal sealed class ExecutorEndpoint(EndpointServices services)
             return;
         }
 
+        // An executor gets its tasks with their secrets. One that runs in a container may be root.
+        if (services.Options.Cluster.RunsTasks && PeerUsers.Of(context) == PeerUser.Other)
+        {
+            const string Text = "Executors run as the user who started the mock, or as root";
+            await _calls.RefuseAsync(context, CallReply.Forbidden(Text));
+            return;
+        }
+
         if (await FindRefusalAsync(agent, call) is { } refusal)
         {
             await _calls.RefuseAsync(context, refusal);

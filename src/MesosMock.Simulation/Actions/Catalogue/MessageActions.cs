@@ -80,6 +80,22 @@ internal static class MessageActions
         return Done(held, effect, context);
     }
 
+    /// <summary>The action as the journal has it, which anybody may read. An edited ACCEPT has the
+    /// secrets of its tasks, so its JSON is left out.</summary>
+    public static ParsedAction WithoutSecrets(ParsedAction action, Simulator simulator)
+    {
+        var given = action.Arguments;
+        if (action.Action.Info.Role != ActionRole.HeldMessage || given.Text(Json) is null)
+        {
+            return action;
+        }
+
+        var message = simulator.Messages.Find(given.Integer(Number))?.View.Message;
+        return message is null or TrafficMessage.OfScheduler { Call.Accept: not null }
+            ? action with { Arguments = given.With(Json, TaskSecrets.Mask) }
+            : action;
+    }
+
     private static string List(ActionContext context)
     {
         var held = context.Simulator.Messages.Views;

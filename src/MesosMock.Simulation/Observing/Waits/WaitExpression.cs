@@ -113,9 +113,15 @@ public sealed class WaitExpression
     public IReadOnlyList<string> DescribeUnmet() => [.. FindUnmet().Select(unmet => unmet.Text)];
 
     /// <summary>The conditions that did not hold at the last evaluation.</summary>
-    internal IReadOnlyList<Unmet> FindUnmet()
+    /// <param name="hidesOutput">Whether the output of the probe is left out.</param>
+    internal IReadOnlyList<Unmet> FindUnmet(bool hidesOutput = false)
     {
         var blamed = Doubt is null or { IsFinal: true } ? Steady?.Judgement.Problem : null;
+        if (hidesOutput && blamed is not null)
+        {
+            blamed = blamed with { Output = [] };
+        }
+
         var notes = JudgementText.NotesOf(blamed).Select(note => new Unmet(note));
         List<Unmet> unmet = [.. _root.FindUnmet()];
         return unmet is [] ? [] : [.. unmet, .. notes];

@@ -16,8 +16,8 @@ internal static partial class ConfigurationLog
 
     [LoggerMessage(
         Level = LogLevel.Warning,
-        Message = "Other computers can use the control API without a token and change the "
-            + "cluster; set [control] token, or [control] ip = \"127.0.0.1\"")]
+        Message = "Other computers can watch the cluster and inject failures without a token; "
+            + "set [control] token, or [control] ip = \"127.0.0.1\"")]
     public static partial void ControlIsOpen(this ILogger logger);
 
     [LoggerMessage(

@@ -189,6 +189,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         {
             Obstacle = row.Obstacle,
             MayEndFramework = LiveChecks.MayEndFramework(row.Check),
+            StopsProcess = LiveChecks.StopsProcess(row.Check),
         };
 
     private static string DescriptionOf(Check check) =>

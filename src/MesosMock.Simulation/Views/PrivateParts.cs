@@ -1,0 +1,41 @@
+namespace MesosMock.Simulation.Views;
+
+/// <summary>The views for a reader who is not the mock's owner. They lack the framework's command
+/// and output; <see cref="TaskSecrets"/> masks the rest.</summary>
+internal static class PrivateParts
+{
+    /// <summary>The line that stands in place of the framework's output.</summary>
+    public static string Note { get; } = OnlyOwnerMay("see the framework's command and output");
+
+    /// <param name="wish">What a client wants to do, such as <c>stop the mock</c>.</param>
+    public static string OnlyOwnerMay(string wish) =>
+        $"only the user who started the mock may {wish}; to let others, give the mock and them a "
+        + "token (MESOSMOCK_TOKEN)";
+
+    /// <summary>Lists what stays, so that a new property is private until somebody decides.
+    /// </summary>
+    public static SchedulerView WithoutPrivateParts(this SchedulerView process) =>
+        new(TaskSecrets.Mask)
+        {
+            State = process.State,
+            ExitCode = process.ExitCode,
+            Output = [new(Number: 1, OutputSource.Mock, Note)],
+            Played = process.Played,
+            IsSuspended = process.IsSuspended,
+            Framework = process.Framework,
+        };
+
+    public static bool HasPrivateParts(this ActionStory story) => story.Steps.Any(IsPrivate);
+
+    public static ActionStory WithoutPrivateParts(this ActionStory story) =>
+        story with { Steps = [.. story.Steps.Where(step => !IsPrivate(step))] };
+
+    /// <summary>Of the messages that can be held, only calls describe tasks.</summary>
+    public static HeldMessageView WithoutPrivateParts(
+        this HeldMessageView held, TaskSecrets secrets) =>
+        held.Message is TrafficMessage.OfScheduler { Call: var call }
+            ? held with { Message = new TrafficMessage.OfScheduler(secrets.MaskIn(call)) }
+            : held;
+
+    private static bool IsPrivate(StoryStep step) => step.Kind == StoryStepKind.Output;
+}
