@@ -192,14 +192,12 @@ public abstract record Command
         /// found</c>.</summary>
         internal string Describe()
         {
-            if (Failure is not null)
-            {
-                return "did not start";
-            }
-
-            var status = WaitStatus.Describe(Status);
-            return LastError.Length > 0 ? $"{status}: {LastError}" : status;
+            var status = DescribeWithoutOutput();
+            return Failure is null && LastError.Length > 0 ? $"{status}: {LastError}" : status;
         }
+
+        internal string DescribeWithoutOutput() =>
+            Failure is null ? WaitStatus.Describe(Status) : "did not start";
     }
 
     /// <summary>The server has run the real task's check that an <see cref="Effect.RunCheck"/>

@@ -147,5 +147,8 @@ public abstract record Effect
         /// <summary>The content of a log line about an action or an agent; null for other
         /// lines.</summary>
         internal NoteContent? Content { get; init; }
+
+        /// <inheritdoc cref="JournalEntry.PublicDetail"/>
+        internal string? PublicText { get; init; }
     }
 }

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace MesosMock.Server.Common;
 
-/// <summary>The filtered log that the Mesos endpoints serve. Any web page can read those, and the
+/// <summary>The filtered log that the Mesos endpoints serve. Anybody can read those, and the
 /// real log file also holds the user's commands and their output, even from other runs.</summary>
 /// <param name="bytesMax">The size at which the log starts over, like a file that rolls
 /// over.</param>
@@ -11,6 +11,9 @@ internal sealed class ServedLog(int bytesMax = 16 * 1024 * 1024)
     /// <summary>The only logger category that is served over HTTP. Never log a user's command or
     /// its output there, nor a story or a verdict, which quote them.</summary>
     public const string Category = "MesosMock.Server";
+
+    /// <summary>A line with this property is for the mock's owner, and is not served.</summary>
+    public const string PrivateProperty = "PrivateText";
 
     private readonly Lock _lock = new();
 

@@ -17,6 +17,9 @@ internal static partial class ServerLog
     [LoggerMessage(2, LogLevel.Warning, "{Text}")]
     public static partial void MasterWarns(this ILogger logger, string text);
 
+    [LoggerMessage(29, LogLevel.Warning, "{" + ServedLog.PrivateProperty + "}")]
+    public static partial void MasterWarnsOwner(this ILogger logger, string privateText);
+
     [LoggerMessage(3, LogLevel.Debug, "stream {StreamId} opened by {Peer} ({Format})")]
     public static partial void StreamOpened(
         this ILogger logger, string streamId, string peer, string format);

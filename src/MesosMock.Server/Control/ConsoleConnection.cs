@@ -118,6 +118,11 @@ internal sealed class ConsoleConnection(
             _lastSentEntry = entries[count - 1].Sequence;
         }
 
+        if (!isOfOwner)
+        {
+            entries = Array.ConvertAll(entries, entry => entry.WithoutPrivateParts());
+        }
+
         return new(entries, 0, count);
     }
 

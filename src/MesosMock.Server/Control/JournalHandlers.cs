@@ -146,7 +146,7 @@ internal sealed class JournalHandlers(EndpointServices services)
         && limit is >= 1 and <= LimitMax;
 
     /// <returns>What is wrong with the query; null if nothing is.</returns>
-    private static string? ReadQuery(
+    private string? ReadQuery(
         HttpContext context, out long? after, out int limit, out JournalQuery query)
     {
         var given = RequestQuery.Of(context);
@@ -183,7 +183,10 @@ internal sealed class JournalHandlers(EndpointServices services)
             kinds.Add(Enum.GetValues<JournalKind>()[index]);
         }
 
-        query = new(kinds, given["match"]);
+        query = new(kinds, given["match"])
+        {
+            HidesPrivateParts = services.HidesJournalParts(context),
+        };
         return Glob.FindProblem(given["match"] ?? "");
     }
 }

@@ -240,7 +240,9 @@ internal sealed class OverviewWriter(
             json.WriteString("kind"u8, JournalJson.NameOf(entry.Kind));
             json.WriteString("type"u8, entry.Type);
             json.WriteString("state"u8, entry.State);
-            json.WriteString("text"u8, Clip(TextOf(entry.WithLabel())));
+            var isWhole = entry.PublicDetail is null || IsForOwner();
+            var shown = isWhole ? entry : entry.WithoutPrivateParts();
+            json.WriteString("text"u8, Clip(TextOf(shown.WithLabel())));
         });
     }
 

@@ -195,6 +195,11 @@ internal sealed class WaitAnswers(EndpointServices services)
         var last = journal.Last;
         var count = (int)Math.Min(last, ReportedEntriesMax);
         var entries = journal.Read(last - count, count);
+        if (services.HidesJournalParts(context))
+        {
+            entries = [.. entries.Select(entry => entry.WithoutPrivateParts())];
+        }
+
         return FailureText.Format(
             failed with
             {

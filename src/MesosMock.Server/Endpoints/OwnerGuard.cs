@@ -63,6 +63,10 @@ internal static class OwnerGuard
             ? CallReply.Forbidden(PrivateParts.OnlyOwnerMay("read the sandboxes of real tasks"))
             : null;
 
+    /// <summary>Whether the journal may have parts that this client must not read.</summary>
+    public static bool HidesJournalParts(this EndpointServices services, HttpContext context) =>
+        services.Options.Cluster.RunsTasks && !services.IsOwner(context);
+
     private static bool ChangesMessage(string line)
     {
         ActionLineParser.Parse(line, out var parsed);

@@ -135,7 +135,8 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         {
             for (var i = CountUpTo(after); i < _entries.Count && found.Count < limit; i++)
             {
-                var entry = _entries[(_oldestIndex + i) % _entries.Count];
+                var stored = _entries[(_oldestIndex + i) % _entries.Count];
+                var entry = query.HidesPrivateParts ? stored.WithoutPrivateParts() : stored;
                 if (query.Matches(entry))
                 {
                     found.Add(entry);
@@ -310,6 +311,9 @@ internal sealed record JournalQuery(IReadOnlySet<JournalKind> Kinds, string? Mat
     private readonly Glob? _glob = ParseGlob(Match);
 
     public static JournalQuery All { get; } = new(new HashSet<JournalKind>(), null);
+
+    /// <summary>Whether the reader neither gets nor can search what is for the owner.</summary>
+    public bool HidesPrivateParts { get; init; }
 
     public bool Matches(in JournalEntry entry)
     {

@@ -17,6 +17,7 @@ internal sealed class ProcessHost : IAsyncDisposable
     private readonly ProcessTrees _trees;
     private readonly Fetcher _fetcher;
     private readonly TaskCheckRunner _checks;
+    private readonly IReadOnlyList<KeyValuePair<string, string>> _taskEnvironment;
     private readonly Lock _stopping = new();
 
     // The work directory; null if the user keeps it.
@@ -37,6 +38,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         _trees = new(EnvironmentOf(options), _directoryToDelete);
         _fetcher = new(_trees);
         _checks = new(_trees);
+        _taskEnvironment = options.TaskEnvironment;
     }
 
     public WorkDirectory Directory { get; }
@@ -189,7 +191,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         {
             Directory.CreateSandbox(sandbox);
             var end = await RunInSandboxAsync(start, job, loop).ConfigureAwait(false);
-            return WithLastError(end, sandbox);
+            return WithLastError(end, start.Program);
         }
         catch (OperationCanceledException)
         {
@@ -240,7 +242,8 @@ internal sealed class ProcessHost : IAsyncDisposable
             {
                 kill.ThrowIfCancellationRequested();
                 errors.WriteLine(failure);
-                return new(start.Process, Status: 0, failure, IsOfFetch: true);
+                var masked = SecretsOf(start.Program).MaskOutput(failure);
+                return new(start.Process, Status: 0, masked, IsOfFetch: true);
             }
         }
 
@@ -262,7 +265,7 @@ internal sealed class ProcessHost : IAsyncDisposable
         {
             await Task.WhenAll(output.FlushAsync(), errors.FlushAsync()).ConfigureAwait(false);
             var end = new Command.ProcessEnded(start.Process, waitStatus);
-            await PostAsync(loop, WithLastError(end, sandbox)).ConfigureAwait(false);
+            await PostAsync(loop, WithLastError(end, start.Program)).ConfigureAwait(false);
             job.IsEndPosted = true;
             await Task.Delay(start.Linger, TimeProvider.System, kill)
                 .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -289,13 +292,22 @@ internal sealed class ProcessHost : IAsyncDisposable
         return null;
     }
 
-    private Command.ProcessEnded WithLastError(Command.ProcessEnded end, string sandbox)
+    private Command.ProcessEnded WithLastError(Command.ProcessEnded end, ProgramLaunch program)
     {
         var hasFailed = WaitStatus.ExitCodeOf(end.Status) is > 0;
-        return hasFailed
-            ? end with { LastError = TaskOutputs.ReadLastError(Directory, sandbox) }
-            : end;
+        if (!hasFailed)
+        {
+            return end;
+        }
+
+        var line = TaskOutputs.ReadLastError(Directory, program.Directory, SecretsOf(program));
+        return end with { LastError = line };
     }
+
+    /// <summary>The log and the reports quote why a process has failed, and CI uploads them.
+    /// </summary>
+    private Secrets SecretsOf(ProgramLaunch program) =>
+        new(_taskEnvironment.Concat(program.Environment), program.Arguments);
 
     /// <summary>
     /// An agent forks first, so a program that cannot be executed starts, and exits with 1

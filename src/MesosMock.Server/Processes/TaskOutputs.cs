@@ -30,11 +30,11 @@ internal static class TaskOutputs
     }
 
     /// <summary>The last line of a sandbox's stderr, for the log; empty if there is none.</summary>
-    public static string ReadLastError(WorkDirectory directory, string sandbox)
+    public static string ReadLastError(WorkDirectory directory, string sandbox, Secrets secrets)
     {
         const int LengthMax = 200;
         var errors = ReadEnd(directory.Resolve($"{sandbox}/stderr"));
-        var line = TaskOutput.LinesOf(errors).LastOrDefault("").Trim();
+        var line = secrets.MaskOutput(TaskOutput.LinesOf(errors).LastOrDefault("").Trim());
         return string.Concat(line.EnumerateRunes().Take(LengthMax));
     }
 

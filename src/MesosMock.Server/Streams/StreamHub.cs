@@ -138,6 +138,9 @@ internal sealed class StreamHub(ILogger logger)
             case Effect.EndExecutorStream end:
                 Find(end.StreamId)?.Finish(StreamEnd.ByMaster);
                 break;
+            case Effect.Note { PublicText: not null } note:
+                logger.MasterWarnsOwner(note.Text);
+                break;
             case Effect.Note { Level: NoteLevel.Warning } note:
                 logger.MasterWarns(note.Text);
                 break;

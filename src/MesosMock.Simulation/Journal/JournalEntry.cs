@@ -66,6 +66,14 @@ public readonly record struct JournalEntry
     /// <summary>The entry as one line of text.</summary>
     public string Text => JournalTexts.Of(this);
 
+    /// <summary>The text for anybody but the mock's owner, if the whole text may quote a real
+    /// task's output or URIs; null otherwise.</summary>
+    internal string? PublicDetail { get; init; }
+
+    /// <summary>The entry for a reader who is not the mock's owner.</summary>
+    internal JournalEntry WithoutPrivateParts() =>
+        PublicDetail is null ? this : this with { Detail = PublicDetail, PublicDetail = null };
+
     /// <summary>The operations of an ACCEPT. Only wait expressions read them; the journal's text
     /// omits them.</summary>
     internal OperationTypes Operations { get; init; }

@@ -147,6 +147,7 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
                     Framework = note.Framework,
                     Agent = note.Agent,
                     Detail = note.Text,
+                    PublicDetail = note.PublicText,
                     Content = note.Content,
                 });
                 break;

@@ -35,6 +35,7 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
         Task = Clip(entry.Task, lengthMax),
         TaskName = Clip(entry.TaskName, lengthMax),
         Detail = Clip(entry.Detail, lengthMax),
+        PublicDetail = Clip(entry.PublicDetail, lengthMax),
         LaunchedNames = entry.LaunchedNames.Any(name => name.Length > lengthMax)
             ? []
             : entry.LaunchedNames,

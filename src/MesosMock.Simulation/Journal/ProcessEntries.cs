@@ -27,7 +27,7 @@ internal static class ProcessEntries
     {
         Command.ProcessStarted started =>
             OfChange(real.Host.Find(started.Process), $"runs as pid {started.Id}"),
-        Command.ProcessEnded ended => OfChange(real.Host.Find(ended.Process), ended.Describe()),
+        Command.ProcessEnded ended => OfEnd(real.Host.Find(ended.Process), ended),
         Command.CheckDone done => OfCheck(real.Host.FindChecked(done.Number)?.Process, done.Result),
         Command.Executor { Call: var call, AgentId: var agent } =>
             OfCall(real.Calls.Find(agent, call)?.Executor.Process, call),
@@ -75,6 +75,12 @@ internal static class ProcessEntries
     {
         var name = process?.Name ?? "a process";
         return Of(process, $"{name} {change}");
+    }
+
+    private static JournalEntry OfEnd(RealProcess? process, Command.ProcessEnded ended)
+    {
+        var withoutOutput = OfChange(process, ended.DescribeWithoutOutput());
+        return OfChange(process, ended.Describe()) with { PublicDetail = withoutOutput.Detail };
     }
 
     private static JournalEntry OfCheck(RealProcess? process, int? result)

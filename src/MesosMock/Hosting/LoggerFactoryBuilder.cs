@@ -196,7 +196,8 @@ internal sealed class ServedLogSink(ServedLog log) : ILogEventSink
     public void Emit(LogEvent logEvent)
     {
         var source = logEvent.Properties.GetValueOrDefault(Constants.SourceContextPropertyName);
-        if (source is not ScalarValue { Value: ServedLog.Category })
+        var isPrivate = logEvent.Properties.ContainsKey(ServedLog.PrivateProperty);
+        if (isPrivate || source is not ScalarValue { Value: ServedLog.Category })
         {
             return;
         }

@@ -176,7 +176,9 @@ internal sealed class HostProcesses(Simulator simulator)
             {
                 // Log a warning, since the status update does not say why the process ended, and
                 // the sandbox may be gone after the mock stops.
-                Warn(process, $"The process of {process.Name} {ended.Describe()}");
+                var who = $"The process of {process.Name}";
+                var publicText = $"{who} {ended.DescribeWithoutOutput()}";
+                Warn(process, $"{who} {ended.Describe()}", publicText);
             }
         }
         else if (ended.IsOfFetch)
@@ -198,13 +200,18 @@ internal sealed class HostProcesses(Simulator simulator)
     private void Fail(RealProcess process, string cause)
     {
         process.Failure = cause;
-        Warn(process, $"Cannot start {process.Name}: {cause}");
+        var publicText = $"Cannot start {process.Name}";
+        Warn(process, $"{publicText}: {cause}", publicText);
     }
 
     /// <summary>Logs a warning about a real process and names its framework, since reports show
     /// only warnings with a framework.</summary>
-    private void Warn(RealProcess process, string text) => simulator.Emit(
-        new Effect.Note(NoteLevel.Warning, text) { Framework = process.First.Framework.Info.Name });
+    private void Warn(RealProcess process, string text, string publicText) =>
+        simulator.Emit(new Effect.Note(NoteLevel.Warning, text)
+        {
+            Framework = process.First.Framework.Info.Name,
+            PublicText = publicText,
+        });
 
     private void SetPaused(RealProcess process, bool isPaused)
     {
