@@ -237,6 +237,9 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         {
             Now = cluster.Now,
             Jobs = observers.ObserveJobs(),
+            HasCrashed = observers.Scheduler.View?.ExitCode is { } code and not 0
+                && !observers.Scheduler.MayExit(code)
+                && !observers.Stories.Views.Any(story => story.HasAllowedExit),
         };
     }
 

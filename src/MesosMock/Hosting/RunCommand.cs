@@ -275,11 +275,11 @@ internal static class RunCommand
         }
 
         var hasOtherFailure = hasBrokenFile || failures is not [] || keeper.Problem is not null;
-        var exitCode = new RunExit(settings, hasConsole)
-            .CodeOf(keeper.Results, clusters.Summary, hasOtherFailure);
-        if (exitCode == ExitCodes.NotReachable)
+        var (exitCode, reason) = new RunExit(settings, hasConsole)
+            .Decide(keeper.Results, clusters.Summary, hasOtherFailure);
+        if (reason is not null)
         {
-            lines.Add("nothing was tested: no framework has subscribed");
+            lines.Add(reason);
         }
 
         return (exitCode, string.Join(Environment.NewLine, [.. lines, summary]));

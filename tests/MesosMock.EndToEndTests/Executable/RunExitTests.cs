@@ -48,9 +48,33 @@ public sealed class RunExitTests
         await mock.Control.WaitAsync("count(task(state=RUNNING)) >= 3");
 
         await mock.Control.DoAsync("tasks force task(state=RUNNING) FAILED");
-        await mock.Control.WaitAsync("count(task(state=RUNNING)) >= 3");
+        await Patience.UntilAsync(async () =>
+        {
+            var (_, stories) = await mock.Control.GetAsync("stories");
+            var verdict = stories.GetProperty("stories")[0].Text("shown_verdict");
+            return verdict == "open" ? "the story is pending" : null;
+        });
+        var (code, _, log) = await mock.StopAsync("TERM");
 
-        Assert.Equal(0, (await mock.StopAsync("TERM")).ExitCode);
+        Assert.Contains("1 verdict: 1 pass", log);
+        Assert.Equal(0, code);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_crash_without_any_failure_fails_a_headless_run()
+    {
+        const string Script = """
+            "$0" demo-framework "$1" & "$0" ctl --url "$1" wait 'count(task(state=RUNNING)) >= 1'
+            kill -9 $!; exit 7
+            """;
+        await using var mock = await MockProcess.StartAsync(
+            "--like-mesos", "--", "sh", "-c", Script, MockProgram.Path, "{url}");
+
+        await mock.Control.PostAsync("wait/exit", """{"timeout":"2m"}""");
+        var (code, _, log) = await mock.StopAsync("TERM");
+
+        Assert.Contains("the framework's process has exited with an error", log);
+        Assert.Equal(1, code);
     }
 
     [LinuxFact(Linux.Processes)]

@@ -9,6 +9,9 @@ public sealed class RunExitRuleTests
     [InlineData("command", null, "Fail", 1)]
     [InlineData("command", null, "Weak", 0)]
     [InlineData("command", null, "Pass", 0)]
+    [InlineData("command", null, "Unclear", 4)]
+    [InlineData("plain", null, "Unclear", 0)]
+    [InlineData("plain", "error", "Unclear", 4)]
     [InlineData("command", "error", "Weak", 0)]
     [InlineData("command", "warning", "Weak", 1)]
     [InlineData("plain", null, "Fail", 0)]
@@ -35,10 +38,30 @@ public sealed class RunExitRuleTests
         };
         var results = new RunResults();
         results.Update(new(StartedAt: default, Stories: [], [check], LintView.Off));
+        var summary = new ClusterSummary(1, default, default, FrameworksSeen: 1, 3, [], 0, 0);
+
+        var (code, _) = new RunExit(settings, hasConsole: run == "console")
+            .Decide(results, summary, hasOtherFailure: false);
+
+        Assert.Equal(exitCode, code);
+    }
+
+    [Theory]
+    [InlineData(false, 4)]
+    [InlineData(true, 0)]
+    public void A_framework_that_launches_nothing_has_not_been_tested_unless_it_is_idle(
+        bool isIdle, int exitCode)
+    {
+        var design = new FrameworkDesign { Kind = isIdle ? FrameworkKind.Idle : null };
+        var settings = new Settings
+        {
+            Framework = ["./scheduler"],
+            Server = new() { Cluster = new() { Design = design } },
+        };
         var summary = new ClusterSummary(1, default, default, FrameworksSeen: 1, 0, [], 0, 0);
 
-        var code = new RunExit(settings, hasConsole: run == "console")
-            .CodeOf(results, summary, hasOtherFailure: false);
+        var (code, _) = new RunExit(settings, hasConsole: false)
+            .Decide(new RunResults(), summary, hasOtherFailure: false);
 
         Assert.Equal(exitCode, code);
     }

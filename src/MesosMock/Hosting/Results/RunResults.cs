@@ -15,6 +15,10 @@ internal sealed record ClusterResults(
 
     /// <inheritdoc cref="TestedWork.Jobs"/>
     public JobsView? Jobs { get; init; }
+
+    /// <summary>Whether the framework's process has exited with an error, and had no reason to.
+    /// </summary>
+    public bool HasCrashed { get; init; }
 }
 
 /// <summary>The verdict on a story, a check or a replay.</summary>
@@ -70,6 +74,9 @@ internal sealed class RunResults
 
     /// <summary>The number of the newest cluster, from 1; 0 before the first.</summary>
     public int Clusters { get; private set; }
+
+    /// <summary>Whether the process of the last cluster is down after a crash.</summary>
+    public bool HasCrashed => _cluster is { HasCrashed: true };
 
     public IEnumerable<RunResult> All => _earlier.Concat(Current);
 
