@@ -169,7 +169,7 @@ internal sealed class RatioValues(TimeProvider time)
 
         context.Remark = fitting < value ? $"limited to what was left; {hint}" : "";
         var share = ToShare(fitting);
-        if (share != _values[row.Key])
+        if (share != _values[row.Key] || AddsServices(row, share))
         {
             Act([(row, share)], context);
         }
@@ -177,7 +177,10 @@ internal sealed class RatioValues(TimeProvider time)
 
     public void Set(IEnumerable<(RatioRow Row, int Value)> values, ConsoleContext context)
     {
-        var changed = values.Where(one => one.Value != WholeOf(one.Row)).ToArray();
+        var changed = values
+            .Where(one => one.Value != WholeOf(one.Row)
+                || AddsServices(one.Row, ToShare(one.Value)))
+            .ToArray();
         if (changed.Length == 0)
         {
             context.Notify("no change", Tone.Lost);
@@ -204,6 +207,12 @@ internal sealed class RatioValues(TimeProvider time)
             SetFromText(row, text, span, every, context);
         }
     }
+
+    /// <summary>Whether a value repeats a ratio of the file that spares the services.</summary>
+    private bool AddsServices(RatioRow row, RatioValue value) =>
+        value is RatioValue.Share { Value: > 0 }
+        && value == _values[row.Key]
+        && FindServiceRatio(row) is { Every: null, Kept: not null };
 
     private static string TextOf(TimeSpan? interval) =>
         interval is { } every ? DurationText.Format(every) : "";
@@ -288,6 +297,10 @@ internal sealed class RatioValues(TimeProvider time)
 
     private void Act((RatioRow Row, RatioValue Value)[] changes, ConsoleContext context)
     {
+        // Without an interval, a line with the file's value would change nothing.
+        var addedInterval = changes.Where(change => AddsServices(change.Row, change.Value))
+            .Select(change => $" --every {IntervalOf(change.Row)}")
+            .FirstOrDefault();
         if (!context.IsReadOnly && !changes.Any(change => LacksCapacity(change.Row)))
         {
             foreach (var (row, value) in changes)
@@ -304,6 +317,6 @@ internal sealed class RatioValues(TimeProvider time)
         var keptInterval = hitting.Select(change => EveryOption(change.Row, IntervalOf(change.Row)))
             .FirstOrDefault(option => option is not "");
         var line = ActionRequest.ToLine("ratio set", targets: null, pairs);
-        context.Act(line + keptInterval);
+        context.Act(line + (addedInterval ?? keptInterval));
     }
 }

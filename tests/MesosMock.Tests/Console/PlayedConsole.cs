@@ -14,9 +14,10 @@ internal sealed class PlayedConsole
         int agents = 3,
         Theme? theme = null,
         bool isAscii = false,
-        FrameworkTraits? traits = null)
+        FrameworkTraits? traits = null,
+        HandRun? run = null)
     {
-        Run = new(traits ?? new(bug), agents);
+        Run = run ?? new(traits ?? new(bug), agents);
         Terminal = new(width, height, isAscii, theme);
         Terminal.App.Context.Sources.Journal = Run.Journal;
         Terminal.App.Context.Sources.PreviewReplay =

@@ -1,3 +1,5 @@
+using MesosMock.Tests.Grading;
+
 namespace MesosMock.Tests.Console;
 
 /// <summary>A ratio from the Ratios pane hits services as the board's key does.</summary>
@@ -32,6 +34,25 @@ public sealed class ServiceRatioTests
             ],
             console.Lines);
         Assert.Matches("FAILED +6% .* jobs ", console.Screen);
+    }
+
+    [Fact]
+    public void The_value_of_the_file_typed_again_hits_the_services_beside_jobs()
+    {
+        var runTime = DurationDistribution.Constant(TimeSpan.FromMinutes(5));
+        var cluster = TestCluster.Options(3).KeepingTasksRunning();
+        var configured = cluster with
+        {
+            TaskState = cluster.TaskState with { RatioTaskFailed = 1 },
+            TaskRules = [new() { Match = "task(work-0)", RunFor = runTime }, .. cluster.TaskRules],
+        };
+        var console = new PlayedConsole(
+            run: new(new(Bug.None), new MasterServerOptions { Cluster = configured }));
+
+        console.Press("6 Enter 1 0 0 Enter").Wait(5);
+
+        Assert.Equal("ratio set task_failed=1 --every 10s", console.Lines[^1]);
+        Assert.NotEqual(0, console.Run.Stories[^1].TasksHit);
     }
 
     [Fact]
