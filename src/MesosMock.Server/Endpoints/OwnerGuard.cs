@@ -7,20 +7,13 @@ namespace MesosMock.Server.Endpoints;
 /// </summary>
 internal static class OwnerGuard
 {
-    private static readonly Lazy<Secrets> OfEnvironment = new(() => new([], []));
-
     /// <summary>Masks the secrets of tasks for anybody but the owner.</summary>
-    public static TaskSecrets TaskSecrets { get; } =
-        new((previous, word) => OfEnvironment.Value.MaskCommand([previous, word]).Words[1]);
+    public static TaskSecrets TaskSecrets { get; } = new(TaskCommands.Mask);
 
     /// <summary>The first call for a connection may take some milliseconds, so ask only where the
     /// answer matters.</summary>
-    public static bool IsOwner(this EndpointServices services, HttpContext context)
-    {
-        // A proxy's connection says nothing about its client.
-        return services.ControlAccess.IsGrantedTo(context)
-            || (!ForwardedHeaders.IsForwarded(context) && PeerUsers.Of(context) == PeerUser.Own);
-    }
+    public static bool IsOwner(this EndpointServices services, HttpContext context) =>
+        services.ControlAccess.IsGrantedTo(context) || PeerUsers.Of(context) == PeerUser.Own;
 
     /// <summary>The control API's answer to anybody else; null for the owner.</summary>
     /// <param name="services">The services of the listener.</param>

@@ -28,7 +28,7 @@ internal sealed class ClientProcesses(TimeProvider time)
             return ClientProcess.Hidden;
         }
 
-        List<SocketRow> sockets = [.. SocketTable.Read()];
+        List<SocketRow> sockets = [.. Read(() => SocketTable.Read().ToArray())];
         if (FindSocket(sockets, client, serverPort) is not { } socket)
         {
             return ClientProcess.Hidden;
@@ -82,7 +82,7 @@ internal sealed class ClientProcesses(TimeProvider time)
 
     private static IEnumerable<string> ListFiles(int process) =>
         Read(() => Directory.GetFileSystemEntries($"/proc/{process}/fd"))
-            .SelectMany(link => Read(() => [new FileInfo(link).LinkTarget ?? ""]));
+            .SelectMany(link => Read<string>(() => [new FileInfo(link).LinkTarget ?? ""]));
 
     /// <summary>A proxy has accepted the framework's connection before it opens its own.</summary>
     private static bool IsRelay(HashSet<string> files, List<SocketRow> sockets)
@@ -92,7 +92,7 @@ internal sealed class ClientProcesses(TimeProvider time)
             !socket.IsListening && served.Contains(socket.Port) && files.Contains(socket.Link));
     }
 
-    private static string[] Read(Func<string[]> read)
+    private static T[] Read<T>(Func<T[]> read)
     {
         try
         {

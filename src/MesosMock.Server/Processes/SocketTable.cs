@@ -21,6 +21,7 @@ internal static class SocketTable
 
     /// <summary>The sockets that processes hold. The kernel takes milliseconds for each table, so
     /// the rows are read only as far as they are needed.</summary>
+    /// <exception cref="IOException">A table exists, but cannot be read now.</exception>
     public static IEnumerable<SocketRow> Read() => ReadRows("tcp").Concat(ReadRows("tcp6"));
 
     /// <summary>The spellings of an end point in the tables. A socket for both IP versions, as in
@@ -49,9 +50,10 @@ internal static class SocketTable
         {
             return File.ReadLines(path);
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is FileNotFoundException or DirectoryNotFoundException
+            or UnauthorizedAccessException)
         {
-            // The system has no /proc, or its kernel has no IPv6.
+            // The system has no /proc or hides it, or its kernel has no IPv6.
             return [];
         }
     }

@@ -8,7 +8,7 @@ namespace MesosMock.Server.Security;
 /// <summary>Who has opened a connection to the mock.</summary>
 internal enum PeerUser
 {
-    /// <summary>Another user, or somebody on another computer or in another container.</summary>
+    /// <summary>Another user, computer or container, or the client of a proxy.</summary>
     Other,
 
     /// <summary>The user of the mock's process. Without <c>/proc</c>, any user of this
@@ -29,21 +29,36 @@ internal static class PeerUsers
 
     private static readonly object Key = new();
 
-    // Null where the system does not list sockets with their users.
-    private static readonly Lazy<string?> OwnId = new(FindOwnId);
+    // Null where the system does not list sockets with their users. An error is not kept.
+    private static readonly Lazy<string?> OwnId =
+        new(FindOwnId, LazyThreadSafetyMode.PublicationOnly);
 
     /// <summary>The first call for a connection takes some milliseconds.</summary>
     public static PeerUser Of(HttpContext context)
     {
+        // A proxy's connection says nothing about its client.
+        if (ForwardedHeaders.IsForwarded(context))
+        {
+            return PeerUser.Other;
+        }
+
         var items = context.Features.Get<IConnectionItemsFeature>()?.Items;
         if (items is not null && items.TryGetValue(Key, out var kept) && kept is PeerUser known)
         {
             return known;
         }
 
-        var user = Find(context.Connection);
-        items?[Key] = user;
-        return user;
+        try
+        {
+            var user = Find(context.Connection);
+            items?[Key] = user;
+            return user;
+        }
+        catch (Exception error) when (error is IOException or SocketException)
+        {
+            // Any peer can use up the descriptors, which must give it no rights.
+            return PeerUser.Other;
+        }
     }
 
     private static PeerUser Find(ConnectionInfo connection)
@@ -54,7 +69,7 @@ internal static class PeerUsers
             return PeerUser.Other;
         }
 
-        if (OwnId.Value is not { } ownId)
+        if (!OperatingSystem.IsLinux() || OwnId.Value is not { } ownId)
         {
             return PeerUser.Own;
         }

@@ -50,26 +50,29 @@ internal sealed partial class Secrets
     /// <param name="variables">Further variables.</param>
     /// <param name="words">The arguments of commands.</param>
     public Secrets(IEnumerable<KeyValuePair<string, string>> variables, IEnumerable<string> words)
+        : this(variables.Concat(ReadEnvironment()))
     {
-        var own = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
-            .Select(entry => KeyValuePair.Create($"{entry.Key}", $"{entry.Value}"));
-        foreach (var (name, value) in variables.Concat(own))
-        {
-            // PWD and SSH_AUTH_SOCK are named like secrets.
-            var isPath = Path.IsPathRooted(value) && (Path.Exists(value) || name is "OLDPWD");
-            if (IsNamedSecret(name, value) && !isPath)
-            {
-                Learn(name, value.Trim());
-            }
-
-            Learn(value, FindByPlace(value).Select(part => part with { Name = name }));
-        }
-
         var previous = "";
         foreach (var word in words)
         {
             Learn(word, FindInArgument(previous, word));
             previous = word;
+        }
+    }
+
+    /// <summary>Collects the secrets of some variables alone.</summary>
+    public Secrets(IEnumerable<KeyValuePair<string, string>> variables)
+    {
+        foreach (var (name, value) in variables)
+        {
+            // PWD and SSH_AUTH_SOCK are named like secrets.
+            var isPath = Path.IsPathRooted(value) && (Path.Exists(value) || name is "OLDPWD");
+            if (IsSecretVariable(name, value) && !isPath)
+            {
+                Learn(name, value.Trim());
+            }
+
+            Learn(value, FindByPlace(value), name);
         }
     }
 
@@ -129,7 +132,12 @@ internal sealed partial class Secrets
         var named = PasswordWord().IsMatch(text)
             ? FindNamed(text).Where(part => PasswordWord().IsMatch(part.Name))
             : [];
-        return Replace(text, Merge([.. FindKnown(text), .. FindUrlUsers(text), .. named]));
+        var variables = TaskVariable().Matches(text)
+            .Where(match =>
+                IsSecretVariable(match.Groups["name"].Value, match.Groups["value"].Value))
+            .Select(PartOf);
+        return Replace(
+            text, Merge([.. FindKnown(text), .. FindUrlUsers(text), .. named, .. variables]));
     }
 
     /// <summary>How much of some output can be masked without the output that follows it.</summary>
@@ -152,6 +160,10 @@ internal sealed partial class Secrets
         var cut = Merge(FindKnown(text)).Find(part => part.Start < complete && complete < part.End);
         return cut?.Start ?? complete;
     }
+
+    private static IEnumerable<KeyValuePair<string, string>> ReadEnvironment() =>
+        Environment.GetEnvironmentVariables().Cast<DictionaryEntry>()
+            .Select(entry => KeyValuePair.Create($"{entry.Key}", $"{entry.Value}"));
 
     private static IEnumerable<Part> FindInArgument(string previous, string word)
     {
@@ -181,9 +193,13 @@ internal sealed partial class Secrets
 
     /// <summary>Finds the masks of a pasted command, even where no name tells of a secret.
     /// </summary>
-    private static IEnumerable<Part> FindMasks(string previous, string word) => word == Mask
-        ? [new($"the argument after {previous}", 0, word.Length)]
-        : MaskedOption().Matches(word).Select(PartOf);
+    private static IEnumerable<Part> FindMasks(string previous, string word)
+    {
+        var place = previous is "" ? "the command" : $"the argument after {previous}";
+        return word == Mask
+            ? [new(place, 0, word.Length)]
+            : MaskedOption().Matches(word).Select(PartOf);
+    }
 
     /// <summary>Finds secrets in a script, a connection string, a URL, JSON or a header.</summary>
     private static IEnumerable<Part> FindByPlace(string text)
@@ -260,14 +276,35 @@ internal sealed partial class Secrets
             && !NoSecret().IsMatch(value);
     }
 
-    private void Learn(string text, IEnumerable<Part> parts)
+    private static bool IsSecretVariable(string name, string value) =>
+        IsNamedSecret(name, value) && !IsAboutSecret(name, value);
+
+    /// <summary>Whether a name only mentions a secret, as AUTH_HOST and --max-tokens do. Its value
+    /// is too common to be masked in other places. A login is one only with its password.</summary>
+    private static bool IsAboutSecret(string name, string value)
+    {
+        var words = CamelCaseBreak().Replace(name, "_");
+        if (SecretWord().Matches(words) is not [.., var last] || Login().IsMatch(value))
+        {
+            return false;
+        }
+
+        var endsName = !words[(last.Index + last.Length)..].Any(char.IsLetter)
+            && last.Value.ToUpperInvariant() is not ("LOGIN" or "TOKENS");
+        return !endsName && (!PasswordWord().IsMatch(name) || Setting().IsMatch(value));
+    }
+
+    private void Learn(string text, IEnumerable<Part> parts, string? variable = null)
     {
         foreach (var part in parts)
         {
             // The part may reach beyond the secret, since nothing tells where that ends.
             var value = text[part.Start..part.End];
-            Learn(part.Name, value);
-            Learn(part.Name, value.Split(' ', ';', '&')[0]);
+            if (!IsAboutSecret(part.Name, value))
+            {
+                Learn(variable ?? part.Name, value);
+                Learn(variable ?? part.Name, value.Split(' ', ';', '&')[0]);
+            }
         }
     }
 
@@ -362,6 +399,15 @@ internal sealed partial class Secrets
 
     [GeneratedRegex(@"(?<!\S)(?<name>--?\w[\w-]*)[ =]?['""]?(?<value>\*\*\*)(?!\*)")]
     private static partial Regex MaskedOption();
+
+    // Matches a variable of a task, as a framework logs its launch in JSON or as Python does.
+    [GeneratedRegex(
+        """
+        ["']name["']:[ ]*["'](?<name>\w+)["'],[ ]*["']value["']:[ ]*
+        ("(?<value>([^"\\]|\\.)*)"|'(?<value>([^'\\]|\\.)*)')
+        """,
+        RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
+    private static partial Regex TaskVariable();
 
     // Matches user:password, but not a URL, a path of Windows, the ids 0:0 or a port's placeholder.
     [GeneratedRegex($@"^(?![0-9]+:[0-9]+\z)[^\s:/$]+:(?!//|\\|{Placeholder})")]

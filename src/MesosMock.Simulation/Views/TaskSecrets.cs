@@ -1,18 +1,20 @@
 using System.Buffers;
-using System.Text;
 using MesosMock.Protocol;
 using MesosMock.Protocol.Descriptors;
 using MesosMock.Protocol.Protobuf;
+using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
 /// <summary>Masks the secrets of tasks and executors, wherever they stand in a message of Mesos.
 /// </summary>
-/// <param name="maskWord">Masks what looks like a secret in a word of a command. It gets the word
-/// before, and the word.</param>
-internal sealed class TaskSecrets(Func<string, string, string> maskWord)
+/// <param name="maskCommand">Masks the secrets that it recognises in the words of a command.
+/// </param>
+internal sealed class TaskSecrets(Func<CommandInfo, CommandInfo> maskCommand)
 {
     public const string Mask = "***";
+
+    private const string Command = "mesos.v1.CommandInfo";
 
     // A tag has the wire type in its low bits, and above them the number of the field.
     private const int WireTypeBits = 3;
@@ -26,23 +28,8 @@ internal sealed class TaskSecrets(Func<string, string, string> maskWord)
         ("mesos.v1.ExecutorInfo", "data"),
     ];
 
-    private static readonly HashSet<(string Message, string Field)> CommandFields =
-    [
-        ("mesos.v1.CommandInfo", "value"),
-        ("mesos.v1.CommandInfo", "arguments"),
-        ("mesos.v1.CommandInfo.URI", "value"),
-    ];
-
     public T MaskIn<T>(T message)
-        where T : IWireMessage<T>
-    {
-        var plain = new ArrayBufferWriter<byte>();
-        WireCodec.Write(message, WireFormat.Protobuf, plain);
-        var masked = MaskIn(plain.WrittenSpan, T.Descriptor);
-        return WireCodec.TryRead<T>(masked, WireFormat.Protobuf, out var read, out _)
-            ? read
-            : throw new FormatException($"this is no {typeof(T).Name}");
-    }
+        where T : IWireMessage<T> => Decode<T>(MaskIn(Encode(message), T.Descriptor));
 
     /// <param name="protobuf">A message as <see cref="WireCodec"/> writes it.</param>
     /// <param name="type">The type of the message.</param>
@@ -55,9 +42,25 @@ internal sealed class TaskSecrets(Func<string, string, string> maskWord)
         return masked.WrittenSpan;
     }
 
+    private static ReadOnlySpan<byte> Encode<T>(T message)
+        where T : IWireMessage<T>
+    {
+        var protobuf = new ArrayBufferWriter<byte>();
+        WireCodec.Write(message, WireFormat.Protobuf, protobuf);
+        return protobuf.WrittenSpan;
+    }
+
+    private static T Decode<T>(ReadOnlySpan<byte> protobuf)
+        where T : IWireMessage<T> =>
+        WireCodec.TryRead<T>(protobuf, WireFormat.Protobuf, out var read, out _)
+            ? read
+            : throw new FormatException($"this is no {typeof(T).Name}");
+
+    private ReadOnlySpan<byte> MaskWords(Bytes command) =>
+        Encode(maskCommand(Decode<CommandInfo>(command.Span)));
+
     private void Copy(ReadOnlySpan<byte> message, MessageDescriptor type, ref ProtobufOutput output)
     {
-        var previousWord = "";
         var input = new ProtobufInput(message);
         while (input.TryReadTag(out var tag))
         {
@@ -74,32 +77,22 @@ internal sealed class TaskSecrets(Func<string, string, string> maskWord)
             else if (input.TryRead(out Bytes? block))
             {
                 var field = type.Fields.First(known => known.Number == number);
-                CopyBlock(block.GetValueOrDefault(), type, field, ref previousWord, ref output);
+                CopyBlock(block.GetValueOrDefault(), type, field, ref output);
             }
         }
     }
 
     private void CopyBlock(
-        Bytes block,
-        MessageDescriptor type,
-        FieldDescriptor field,
-        ref string previousWord,
-        ref ProtobufOutput output)
+        Bytes block, MessageDescriptor type, FieldDescriptor field, ref ProtobufOutput output)
     {
         if (SecretFields.Contains((type.Name, field.Name)))
         {
             output.String(field.Number, Mask);
         }
-        else if (CommandFields.Contains((type.Name, field.Name)))
-        {
-            var word = Encoding.UTF8.GetString(block.Span);
-            output.String(field.Number, maskWord(previousWord, word));
-            previousWord = word;
-        }
         else if (field.Message is { } inner)
         {
             var start = output.Start(field.Number);
-            Copy(block.Span, inner(), ref output);
+            Copy(inner().Name == Command ? MaskWords(block) : block.Span, inner(), ref output);
             output.End(start);
         }
         else

@@ -167,6 +167,7 @@ public sealed class OwnerTests : IAsyncLifetime
         foreach (var (url, body) in requests)
         {
             Assert.Equal(403, (await _hosts.AskAsync(_hosts.OtherUser, url, body)).Status);
+            Assert.Equal(403, (await _hosts.AskAsync(_hosts.Owner, url, body, "Via: x")).Status);
             Assert.NotEqual(403, (await _hosts.AskAsync(_hosts.Owner, url, body)).Status);
         }
 

@@ -11,8 +11,12 @@ public sealed class SecretsTests
             new("DATABASE_URL", "postgres://admin:swordfish@db/shop"),
             new("AUTH_SOCKET", Path.GetTempPath()),
             new("REGION", "north"),
+            new("AUTH_HOST", "localhost"),
+            new("TOKEN_PORT", "8080"),
+            new("GITLAB_USER_LOGIN", "alice"),
+            new("SECRET_KEY_BASE", "opensesame"),
         ],
-        ["fw", "--token", "sesame"]);
+        ["fw", "--token", "sesame", "--max-tokens", "1000", "--key-prefix", "mesos"]);
 
     [Theory]
     [InlineData("-p", "hunter2", "***")]
@@ -52,6 +56,12 @@ public sealed class SecretsTests
     [InlineData("login with hunter2, sesame and swordfish", "login with ***, *** and ***")]
     [InlineData("no route to amqp://me:abc@host:1/", "no route to amqp://***@host:1/")]
     [InlineData("user=me password=abc port=1", "user=me password=*** port=1")]
+    [InlineData("alice has 1000 tasks of mesos at localhost:8080", null)]
+    [InlineData("signed by opensesame", "signed by ***")]
+    [InlineData(
+        """[{"name": "STRIPE_KEY", "value": "a\"b"}, {"name": "MODE", "value": "fast"}]""",
+        """[{"name": "STRIPE_KEY", "value": "***"}, {"name": "MODE", "value": "fast"}]""")]
+    [InlineData("{'name': 'PIN', 'value': 'x y'}", "{'name': 'PIN', 'value': '***'}")]
     [InlineData("key=web-1 admin north 3", null)]
     [InlineData("SyntaxError: Unexpected token: x", null)]
     [InlineData("""{"url":"http://host:5050","pid":"master@host"}""", null)]
