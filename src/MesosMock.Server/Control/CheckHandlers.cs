@@ -135,7 +135,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         }
 
         const string Wish = "play a check that stops the framework's process";
-        if (check.StopsProcess && services.RefuseOthers(context, Wish) is { } refusal)
+        if (host.StopsProcess(check) && services.RefuseOthers(context, Wish) is { } refusal)
         {
             return refusal;
         }

@@ -12,6 +12,9 @@ internal interface ICheckHost
     /// <summary>All checks, in the order in which they are suggested.</summary>
     Task<IReadOnlyList<CheckEntry>> ListAsync(FrameworkId framework);
 
+    /// <summary>Whether a listed check stops the framework's process.</summary>
+    bool StopsProcess(CheckEntry check);
+
     /// <returns>The new run; null if another check is running, or the mock is stopping.</returns>
     CheckRun? Begin(CheckEntry check, FrameworkView framework);
 

@@ -23,10 +23,6 @@ internal sealed record CheckEntry(string Id, string Description)
 
     /// <summary>Whether a correct framework may be gone after this check of <c>grade</c>.</summary>
     public bool MayEndFramework { get; init; }
-
-    /// <summary>Whether the check stops the framework's process. Only the mock itself knows.
-    /// </summary>
-    public bool StopsProcess { get; init; }
 }
 
 /// <summary>One run of a check of <c>grade</c>.</summary>

@@ -53,6 +53,9 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         }
     }
 
+    public bool StopsProcess(CheckEntry check) =>
+        LiveChecks.StopsProcess(CheckCatalogue.Find(check.Id));
+
     public string? TakeRefusal() => Interlocked.Exchange(ref _refusal, null);
 
     public CheckRun? Begin(CheckEntry check, FrameworkView framework)
@@ -189,7 +192,6 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
         {
             Obstacle = row.Obstacle,
             MayEndFramework = LiveChecks.MayEndFramework(row.Check),
-            StopsProcess = LiveChecks.StopsProcess(row.Check),
         };
 
     private static string DescriptionOf(Check check) =>
