@@ -16,7 +16,9 @@ internal static class ExportCommand
         }
 
         words.AddRange(view.Options.Rerun?.Words ?? InferOptions(view));
-        var framework = view.Scheduler?.Command ?? $"{UnknownCommand} '{{url}}'";
+        var framework = view.Scheduler is { IsWithheld: false } process
+            ? process.Command
+            : $"{UnknownCommand} '{{url}}'";
         return $"{Shell.Current.LineOf(words)} -- {framework}";
     }
 
@@ -24,7 +26,7 @@ internal static class ExportCommand
     public static List<string> NotesOf(ClusterView view, string? framework)
     {
         List<string> notes = [.. view.Options.Rerun?.Notes ?? []];
-        if (view.Scheduler is null)
+        if (view.Scheduler is null or { IsWithheld: true })
         {
             var whose = framework is null ? "your" : $"{framework}'s";
             notes.Add($"Replace {UnknownCommand} with {whose} command; {{url}} is the master.");

@@ -48,6 +48,7 @@ internal static class SchedulerCopies
             IsSuspended = codec.Flag(source?.IsSuspended),
             IsCauseRefusal = codec.Flag(source?.IsCauseRefusal),
             Framework = codec.TextOrNull(source?.Framework),
+            IsWithheld = codec.Flag(source?.IsWithheld),
         };
 
     private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(

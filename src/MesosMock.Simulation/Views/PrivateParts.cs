@@ -18,6 +18,7 @@ internal static class PrivateParts
         new(TaskSecrets.Mask)
         {
             State = process.State,
+            IsWithheld = true,
             ExitCode = process.ExitCode,
             Output = [new(Number: 1, OutputSource.Mock, Note)],
             Played = process.Played,

@@ -6,6 +6,10 @@ internal sealed record SchedulerView(string Command)
 {
     public SchedulerState State { get; init; }
 
+    /// <summary>Whether the command and the output are left out, since the reader is not the mock's
+    /// owner.</summary>
+    public bool IsWithheld { get; init; }
+
     /// <summary>The exit code of the framework's process; null unless it has exited by
     /// itself.</summary>
     public int? ExitCode { get; init; }
