@@ -9,8 +9,8 @@ namespace MesosMock.Testing;
 public sealed record MockClusterOptions
 {
     /// <summary>
-    /// A configuration file, as for <c>mesosmock --config</c>. The options here replace its keys
-    /// where they differ from their defaults. Its addresses, ports, output files, ZooKeeper and
+    /// A configuration file, as for <c>mesosmock --config</c>. The options that a test sets
+    /// here replace its keys. Its addresses, ports, output files, ZooKeeper and
     /// <c>[control]</c> are ignored, so that tests can run in parallel.
     /// </summary>
     /// <value>A path, relative to the folder of the test project. Default null: no file.</value>
@@ -21,15 +21,15 @@ public sealed record MockClusterOptions
     /// 0 to 9223372036854775807. Default 1, so that a test does the same each time. The environment
     /// variable <c>MESOSMOCK_SEED</c> replaces it, to repeat a failure.
     /// </value>
-    public ulong Seed { get; init; } = 1;
+    public ulong Seed { get => StatedSeed ?? 1; init => StatedSeed = value; }
 
     /// <summary>Number of agents. All are alike.</summary>
     /// <value>1 to 1000000. Default 2.</value>
-    public int Agents { get; init; } = 2;
+    public int Agents { get => StatedAgents ?? 2; init => StatedAgents = value; }
 
     /// <summary>Number of masters. The first one leads in the beginning.</summary>
     /// <value>1 to 9. Default 1.</value>
-    public int Masters { get; init; } = 1;
+    public int Masters { get => StatedMasters ?? 1; init => StatedMasters = value; }
 
     /// <summary>Principals with their secrets. If there are any, schedulers, operators and readers
     /// must authenticate with HTTP Basic.</summary>
@@ -47,7 +47,7 @@ public sealed record MockClusterOptions
 
     /// <summary>Simulated seconds per real second.</summary>
     /// <value>Above 0. Default 1.</value>
-    public double Speed { get; init; } = 1;
+    public double Speed { get => StatedSpeed ?? 1; init => StatedSpeed = value; }
 
     /// <summary>
     /// Whether the cluster behaves like a real one: resources run out, host names resolve, and
@@ -142,4 +142,13 @@ public sealed record MockClusterOptions
     /// <summary>Logger factory for the mock.</summary>
     /// <value>Default null: no logs.</value>
     public ILoggerFactory? Loggers { get; init; }
+
+    // These are null unless the test has set them, so that the file applies only then.
+    internal ulong? StatedSeed { get; private init; }
+
+    internal int? StatedAgents { get; private init; }
+
+    internal int? StatedMasters { get; private init; }
+
+    internal double? StatedSpeed { get; private init; }
 }

@@ -19,7 +19,7 @@ internal static class ServerOptions
             : CreateDefault(options.LikeMesos);
         return server with
         {
-            Speed = options.Speed == Defaults.Speed ? server.Speed : options.Speed,
+            Speed = options.StatedSpeed ?? server.Speed,
             Cluster = ClusterOf(options, server.Cluster),
             TaskEnvironment = [.. options.TaskEnvironment],
             Tls = server.Tls with
@@ -111,18 +111,18 @@ internal static class ServerOptions
             RunsTasks = options.RunTasks,
             IgnoresImages = options.IgnoreImages,
         };
-        if (options.Seed != Defaults.Seed)
+        if (options.StatedSeed is not null)
         {
             cluster = cluster with { Seed = options.Seed };
         }
 
-        if (options.Masters != Defaults.Masters)
+        if (options.StatedMasters is not null)
         {
             var anyFreePorts = Enumerable.Repeat(element: 0, count: options.Masters - 1);
             cluster = cluster with { FollowerPorts = [.. anyFreePorts] };
         }
 
-        if (options.Agents != Defaults.Agents)
+        if (options.StatedAgents is not null)
         {
             var agents = cluster.Agents[0] with { Count = options.Agents };
             cluster = cluster with { Agents = [agents] };

@@ -32,16 +32,19 @@ public sealed class FileAndScenarioTests : IDisposable
         Assert.Equal(["big-0", "big-1", "big-2"], state.Agents.Select(agent => agent.Hostname));
     }
 
-    [Fact]
-    public async Task Explicit_MockCluster_options_override_the_settings_of_the_config_file()
+    [Theory]
+    [InlineData(9, 1)]
+    [InlineData(1, 2)]
+    public async Task Explicit_MockCluster_options_override_the_file_even_with_their_defaults(
+        ulong seed, int agents)
     {
         var file = Write("seed = 7\nspeed = 4\nmesos.agent_count = 5");
 
         await using var cluster =
-            await MockCluster.StartAsync(new() { ConfigFile = file, Seed = 9, Agents = 1 });
+            await MockCluster.StartAsync(new() { ConfigFile = file, Seed = seed, Agents = agents });
 
         var state = await cluster.GetStateAsync();
-        Assert.Equal((9UL, 1, 4.0), (state.Seed, state.Agents.Count, state.Clock.Speed));
+        Assert.Equal((seed, agents, 4.0), (state.Seed, state.Agents.Count, state.Clock.Speed));
     }
 
     [Fact]

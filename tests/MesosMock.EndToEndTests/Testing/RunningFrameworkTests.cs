@@ -29,6 +29,18 @@ public sealed class RunningFrameworkTests : IDisposable
     }
 
     [Fact]
+    public async Task A_test_can_ask_for_a_state_regardless_of_capabilities()
+    {
+        await using var cluster = await StartAsync();
+        cluster.StartDemoFramework();
+        await cluster.Tasks("web-*").ExpectAsync(TaskState.Running, count: 3);
+
+        var report = await cluster.Tasks("web-1").ForceIgnoringCapabilitiesAsync(TaskState.Dropped);
+
+        Assert.EndsWith("DROPPED --follow-capabilities=false", report.Action);
+    }
+
+    [Fact]
     public async Task The_story_of_an_action_shows_how_the_framework_recovered()
     {
         await using var cluster = await StartAsync();
