@@ -56,7 +56,8 @@ internal static class ConsoleFiles
             or ArgumentException or NotSupportedException)
         {
             // Only report the write error, since the user can choose another file.
-            problem = error is UnauthorizedAccessException ? "permission denied" : error.Message;
+            var cause = error is UnauthorizedAccessException ? "permission denied" : error.Message;
+            problem = $"{source.Path} cannot be written: {cause}";
         }
 
         app.Context.Refuse(problem);

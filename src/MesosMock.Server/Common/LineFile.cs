@@ -74,8 +74,8 @@ internal sealed class LineFile : IDisposable
         _keepsOldContent = false;
         Flush();
 
-        // Pipes and devices have no length, and must keep their mode.
-        if (_file is FileStream { CanSeek: true, Length: > 0 } file)
+        // Pipes, devices and the file behind a redirected output must keep their mode.
+        if (_file is FileStream file && !StreamPaths.IsStream(file.Name) && file.Length > 0)
         {
             MakePrivate(file);
         }

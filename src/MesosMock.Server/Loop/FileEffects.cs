@@ -35,7 +35,9 @@ internal sealed class FileEffects(
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // A file error is reported to the user, and the mock keeps running.
-            return error.Message;
+            return effect is Effect.RecordJournal { FileName: { } name }
+                ? $"{name}: {error.Message}"
+                : error.Message;
         }
     }
 }
