@@ -51,7 +51,7 @@ public sealed class ReleasedNameTests
         Assert.Empty(released.Select(KeyOf).Except(today.Select(KeyOf)));
         Assert.All(
             released.Except(today).Select(KeyOf),
-            key => Assert.Contains(key.Split('.')[^1], steps));
+            key => Assert.Matches($@"`(\[[\w.]+\] )?{key}`", steps));
 
         static string KeyOf(string line) => line.Split(' ')[0];
     }
