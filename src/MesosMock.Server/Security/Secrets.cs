@@ -41,7 +41,7 @@ internal sealed partial class Secrets
     private const string Quoted = """(\\?"(?<value>[^"\n]*?)\\?"|'(?<value>[^'\n]*)')""";
     private const string Unquoted = """(?<value>\S*[^\s'";])""";
     private const string Name = @"(?<![\w.-])(?<name>(?>[\w.-]+))";
-    private const string AuthenticationScheme = "((?i:bearer|basic|token)[ =])?";
+    private const string AuthenticationScheme = @"(([Bb]earer|[Bb]asic|[Tt]oken)[\u0020=])?";
 
     // The name of each secret, by its value.
     private readonly Dictionary<string, string> _known = [];
@@ -129,9 +129,7 @@ internal sealed partial class Secrets
     /// </summary>
     public string MaskOutput(string text)
     {
-        var named = PasswordWord().IsMatch(text)
-            ? FindNamed(text).Where(part => PasswordWord().IsMatch(part.Name))
-            : [];
+        var named = PasswordWord().IsMatch(text) ? FindNamed(text, IsPasswordName) : [];
         var variables = TaskVariable().Matches(text)
             .Where(match =>
                 IsSecretVariable(match.Groups["name"].Value, match.Groups["value"].Value))
@@ -184,11 +182,12 @@ internal sealed partial class Secrets
         var head = string.Concat(word.TakeWhile(character => !char.IsWhiteSpace(character)));
         var toEnd =
             from Match name in AssignedName().Matches(head)
+            where IsSecretName(name.Value)
             let start = name.Index + name.Length + 1
-            where IsNamedSecret(name.Value, word[start..]) && !Reference().IsMatch(word[start..])
+            where !NoSecret().IsMatch(word[start..]) && !Reference().IsMatch(word[start..])
                 && !urls.Exists(url => url.Start < start && start <= url.End)
             select new Part(name.Value, start, word.Length);
-        return toEnd.Concat(FindByPlace(word));
+        return toEnd.Take(1).Concat(FindByPlace(word));
     }
 
     /// <summary>Finds the masks of a pasted command, even where no name tells of a secret.
@@ -205,7 +204,7 @@ internal sealed partial class Secrets
     private static IEnumerable<Part> FindByPlace(string text)
     {
         var urls = FindUrlUsers(text).ToList();
-        var named = FindNamed(text)
+        var named = FindNamed(text, IsSecretName)
             .Where(part => !urls.Exists(url => url.Start < part.Start && part.Start <= url.End));
         var logins = UserOption().Matches(text)
             .Where(match => IsLogin(match.Groups["value"].Value))
@@ -220,11 +219,29 @@ internal sealed partial class Secrets
                 .Select(PartOf)
             : [];
 
-    private static IEnumerable<Part> FindNamed(string text) =>
-        from Match match in NamedValue().Matches(text)
-        let value = match.Groups["value"].Value
-        where IsNamedSecret(match.Groups["name"].Value, value) && !Reference().IsMatch(value)
-        select PartOf(match);
+    /// <summary>Reads only the values of telling names, and each once, so that the time grows with
+    /// the length of the text.</summary>
+    private static IEnumerable<Part> FindNamed(string text, Predicate<string> isTelling)
+    {
+        var readUntil = 0;
+        foreach (Match name in AnyName().Matches(text))
+        {
+            if (name.Index < readUntil
+                || !isTelling(name.Value)
+                || NamedValue().Match(text, name.Index) is not { Success: true } match)
+            {
+                continue;
+            }
+
+            var part = PartOf(match);
+            var value = match.Groups["value"].Value;
+            readUntil = part.End;
+            if (!NoSecret().IsMatch(value) && !Reference().IsMatch(value))
+            {
+                yield return part;
+            }
+        }
+    }
 
     private static Part PartOf(Match match)
     {
@@ -269,12 +286,14 @@ internal sealed partial class Secrets
         return masked.Append(text, next, text.Length - next).ToString();
     }
 
-    private static bool IsNamedSecret(string name, string value)
-    {
-        var words = CamelCaseBreak().Replace(name, "_");
-        return SecretWord().IsMatch(words) && !FileName().IsMatch(name)
-            && !NoSecret().IsMatch(value);
-    }
+    private static bool IsNamedSecret(string name, string value) =>
+        IsSecretName(name) && !NoSecret().IsMatch(value);
+
+    private static bool IsSecretName(string name) =>
+        SecretWord().IsMatch(CamelCaseBreak().Replace(name, "_")) && !FileName().IsMatch(name);
+
+    private static bool IsPasswordName(string name) =>
+        PasswordWord().IsMatch(name) && IsSecretName(name);
 
     private static bool IsSecretVariable(string name, string value) =>
         IsNamedSecret(name, value) && !IsAboutSecret(name, value);
@@ -348,7 +367,7 @@ internal sealed partial class Secrets
     private static partial Regex Setting();
 
     // Matches nothing, a switch, or a value that the mock supplies.
-    [GeneratedRegex($@"^((?i:true|false)|{Placeholder}{Folders}?)?\z")]
+    [GeneratedRegex($@"^([Tt]rue|TRUE|[Ff]alse|FALSE|{Placeholder}{Folders}?)?\z")]
     private static partial Regex NoSecret();
 
     [GeneratedRegex("(?<=[a-z])(?=[A-Z])")]
@@ -379,15 +398,18 @@ internal sealed partial class Secrets
     [GeneratedRegex("""^["']?\$([A-Z_][A-Z0-9_]*(?![^\s"';&])|[{(])""")]
     private static partial Regex Reference();
 
-    // Looks ahead for the value, which may itself have a name and a value. The forms are those of a
+    [GeneratedRegex(Name)]
+    private static partial Regex AnyName();
+
+    // Matches a name at a given place, and looks ahead for its value. The forms are those of a
     // connection string, an assignment, an option, JSON and a header.
     [GeneratedRegex(
         $$"""
-        (?<=;\s{0,8}){{Name}}(?=[ ]*=[ ]*({{Quoted}}|(?<value>[^;\n]+)))
+        \G((?<=;\s{0,8}){{Name}}(?=\u0020*=(?>\u0020*)({{Quoted}}|(?<value>[^;\n]+)))
         |{{Name}}(?==({{Quoted}}|{{Unquoted}}))
-        |(?<!\S)(?=-(?!-no-)){{Name}}(?=[ ]+(?!--)({{Quoted}}|{{Unquoted}}))
-        |(?<=["']){{Name}}(?=\\?["']:[ ]*{{Quoted}})
-        |(?<=^|["']){{Name}}(?=:[ ]+{{AuthenticationScheme}}(?<value>[^"'\n]+))
+        |(?<!\S)(?=-(?!-no-)){{Name}}(?=(?>\u0020+)(?!--)({{Quoted}}|{{Unquoted}}))
+        |(?<=["']){{Name}}(?=\\?["']:\u0020*{{Quoted}})
+        |(?<=^|["']){{Name}}(?=:(?>\u0020+){{AuthenticationScheme}}(?<value>[^"'\n]+)))
         """,
         RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex NamedValue();
@@ -403,7 +425,7 @@ internal sealed partial class Secrets
     // Matches a variable of a task, as a framework logs its launch in JSON or as Python does.
     [GeneratedRegex(
         """
-        ["']name["']:[ ]*["'](?<name>\w+)["'],[ ]*["']value["']:[ ]*
+        ["']name["']:\u0020*["'](?<name>\w+)["'],\u0020*["']value["']:\u0020*
         ("(?<value>([^"\\]|\\.)*)"|'(?<value>([^'\\]|\\.)*)')
         """,
         RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
@@ -417,7 +439,8 @@ internal sealed partial class Secrets
     [GeneratedRegex(
         """
         \b(?<name>\w+://)
-        (?<value>[^\s:/@"]*:(?!([0-9]{1,5}|\{\w+\})[/,?'])[^\s"]*|[^\s:/@?\#"']+)(?=@)
+        (?<value>[^\s:/@"]*:(?!([0-9]{1,5}|\{\w+\})[/,?'])((?!://)[^\s"])*
+        |[^\s:/@?\u0023"']+)(?=@)
         """,
         RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex UrlUser();

@@ -5,7 +5,7 @@ namespace MesosMock.Server.Security;
 /// <summary>Masks the secrets in the words of a task's command.</summary>
 internal static class TaskCommands
 {
-    // The search takes quadratic time at worst, and any framework can send a command.
+    // Each word is searched for each variable's value, and any framework can send a command.
     private const int SearchedLengthMax = 4096;
 
     private static readonly Lazy<Secrets> OfMock = new(() => new([], []));
