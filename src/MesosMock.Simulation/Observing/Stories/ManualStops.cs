@@ -142,7 +142,9 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
             HasSameId = hasSameId,
             HasSameName = _subscriber?.Info.Name == framework.Info.Name,
             IsSameProcess = isSameProcess,
-            IsRelay = process is { IsRelay: true },
+
+            // A relay would have outlived the framework.
+            IsRelay = process is { IsRelay: true } && (reason is null || !_facts.HasProcessEnded),
             IsProcessHidden = process == ClientProcess.Hidden,
             FollowsCrash = reason == StopReason.Crash,
         };
