@@ -21,8 +21,8 @@ public sealed class ServedLogTests : IDisposable
         await AssertServesNoSecretAsync(mock);
 
         var file = File.ReadAllText(Directory.GetFiles(_folder.Path, "*.log").Single());
-        Assert.Contains($"scheduler: token={Secret}", file);
-        Assert.Contains($"scheduler: token={Secret}", mock.Errors);
+        Assert.Contains($"scheduler: word={Secret}", file);
+        Assert.Contains($"scheduler: word={Secret}", mock.Errors);
     }
 
     [LinuxFact(Linux.Processes)]
@@ -54,7 +54,7 @@ public sealed class ServedLogTests : IDisposable
 
     private async Task<MockProcess> StartWithFrameworkAsync()
     {
-        var mock = await StartAsync("--", "sh", "-c", "echo token=$0; exit 7", Secret);
+        var mock = await StartAsync("--", "sh", "-c", "echo word=$0; exit 7", Secret);
         await UntilLoggedAsync(mock, "scheduler exited with code 7");
         return mock;
     }

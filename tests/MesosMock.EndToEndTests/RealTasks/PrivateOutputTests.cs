@@ -1,4 +1,3 @@
-using MesosMock.EndToEndTests.Executable;
 using static MesosMock.EndToEndTests.RealTasks.RealScheduler;
 
 namespace MesosMock.EndToEndTests.RealTasks;

@@ -10,6 +10,8 @@ namespace MesosMock.SystemTests.MacOS;
 [Trait(Tier.Name, Tier.System)]
 public sealed class MacTests(ImitatedMac mac) : IClassFixture<ImitatedMac>, IDisposable
 {
+    private const int NeverSubscribed = 3;
+
     private readonly TemporaryFolder _folder = new();
 
     [FactWith("gcc", "ps", "tmux")]
@@ -41,7 +43,7 @@ public sealed class MacTests(ImitatedMac mac) : IClassFixture<ImitatedMac>, IDis
         await RealScheduler.WaitForStateAsync('Z', first);
         await RealScheduler.WaitForStateAsync('Z', second);
         await mock.SignalAsync("INT");
-        await mock.SucceedsAsync();
+        await mock.ExitsWithAsync(NeverSubscribed);
     }
 
     [FactWith("gcc", "ps", "setsid")]
@@ -60,7 +62,7 @@ public sealed class MacTests(ImitatedMac mac) : IClassFixture<ImitatedMac>, IDis
 
         await owner.SignalAsync("KILL");
 
-        await mock.SucceedsAsync();
+        await mock.ExitsWithAsync(NeverSubscribed);
         await RealScheduler.WaitForStateAsync('Z', framework);
     }
 

@@ -105,7 +105,7 @@ public sealed class KeptInputTests : IDisposable
         var task = TaskWith("data", TestFramework.TaskOf(offer, "first"), TextOf(0));
         _framework.Accept([offer.Id], [TestFramework.LaunchOf(task)], refuseSeconds: 0);
         _cluster.Advance(0.05);
-        _cluster.Act("tasks force task:first UNREACHABLE");
+        _cluster.Act("tasks force task:first UNREACHABLE --follow-capabilities=false");
         _cluster.Advance(1);
 
         RunTasks("data");
