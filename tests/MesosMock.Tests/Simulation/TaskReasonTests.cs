@@ -193,7 +193,8 @@ public sealed class TaskReasonTests
     }
 
     private static void Force(TaskStory story, string state, string reason, string task = "t") =>
-        story.Cluster.Act($"tasks force task({task}) {state} --reason {reason}");
+        story.Cluster.Act(
+            $"tasks force task({task}) {state} --reason {reason} --follow-capabilities=false");
 
     private static TaskStory Group(bool shares)
     {
