@@ -41,7 +41,7 @@ public sealed class LintTests
     [Trait(Tier.Name, Tier.Native)]
     public async Task An_ignored_lint_finding_is_listed_but_does_not_affect_exit_codes()
     {
-        using var file = new TemporaryFile("lint.ignore = ['call-*@n']");
+        using var file = new TemporaryFile("lint.ignore = ['call-*@n']\nframework.kind = 'idle'");
         await using var mock = await MockProcess.StartAsync("--fail-on=hint", "-c", file.Path);
         using var framework = await Subscriber.SubscribeAsync(mock.Port, WithoutOffers);
 
