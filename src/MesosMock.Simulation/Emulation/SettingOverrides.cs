@@ -46,7 +46,7 @@ internal sealed class SettingOverrides(Simulator simulator)
         ActiveIntervalOf(key),
         Resolve(GivenIntervalOf(key)),
         UsualInterval,
-        ConfiguredInterval));
+        ConfiguredIntervalOf(key)));
 
     private static IEnumerable<EmulationSetting> TaskRatios =>
         EmulationSettings.All.Where(key => key.EndsTasks);
@@ -57,10 +57,6 @@ internal sealed class SettingOverrides(Simulator simulator)
         _hasSavedServices || RunTimes.AllowsServices(simulator.Options)
             ? Emulation.ServiceDraws.DefaultInterval
             : null;
-
-    /// <summary>A file cannot give an interval, and its ratios are meant for the jobs if there are
-    /// any.</summary>
-    private TimeSpan? ConfiguredInterval => _hasJobs ? null : UsualInterval;
 
     /// <summary>The interval at which a ratio currently ends services; null if it ends none.
     /// </summary>
@@ -75,7 +71,7 @@ internal sealed class SettingOverrides(Simulator simulator)
         var isOfAction = given is not null
             || _temporary.ContainsKey(key.Name)
             || key.Read(Lasting) != key.Read(_configured);
-        return isOfAction ? Resolve(given) : ConfiguredInterval;
+        return isOfAction ? Resolve(given) : ConfiguredIntervalOf(key);
     }
 
     /// <summary>The interval that an action has given a ratio's present value; null for none.
@@ -250,6 +246,11 @@ internal sealed class SettingOverrides(Simulator simulator)
         var isOfAction = given is not null || key.Share(Lasting) > key.Share(_configured);
         return isOfAction && Resolve(given) is not null;
     }
+
+    /// <summary>A file cannot give an interval, so its ratio hits services only where it would have
+    /// no effect otherwise. That of TASK_DROPPED hits the launches of services, too.</summary>
+    private TimeSpan? ConfiguredIntervalOf(EmulationSetting key) =>
+        _hasJobs || key.Name == "task_dropped" ? null : UsualInterval;
 
     private TimeSpan? Resolve(TimeSpan? given) =>
         given == Emulation.ServiceDraws.Never ? null : given ?? UsualInterval;

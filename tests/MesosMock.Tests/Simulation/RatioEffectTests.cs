@@ -46,6 +46,19 @@ public sealed class RatioEffectTests
     }
 
     [Fact]
+    public void The_configured_ratio_of_TASK_DROPPED_hits_only_launches()
+    {
+        var tasks = OfServices.TaskState with { RatioTaskDropped = 0.3 };
+        var cluster = Start(OfServices with { TaskState = tasks }, out var framework);
+        var atLaunch = Count(framework, TaskState.Dropped);
+
+        cluster.Advance(60);
+
+        Assert.InRange(atLaunch, 0, Tasks - 1);
+        Assert.Equal(atLaunch, Count(framework, TaskState.Dropped));
+    }
+
+    [Fact]
     public void A_ratio_of_a_reloaded_configuration_hits_services()
     {
         var cluster = Start(OfServices, out var framework);

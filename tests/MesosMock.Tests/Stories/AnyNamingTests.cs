@@ -54,7 +54,7 @@ public sealed class AnyNamingTests
             drops += first.Count(isDropped => isDropped);
         }
 
-        Assert.InRange(drops, 100, 500);
+        Assert.InRange(drops, 20, 200);
 
         static bool[] DropsOf(FrameworkTraits traits)
         {
