@@ -15,7 +15,7 @@ namespace MesosMock.Demo;
 /// leader, <see cref="LeaderWatch"/> detects a deposed leader, and <see cref="ClientAccess"/> has
 /// TLS and credentials.
 /// </remarks>
-public sealed class DemoFramework
+internal sealed class DemoFramework
 {
     private readonly DemoOptions _options;
     private readonly Action<string> _log;
@@ -44,7 +44,6 @@ public sealed class DemoFramework
     internal DemoFramework(
         DemoOptions options, Action<string>? log, HttpMessageHandler? handler, TimeProvider time)
     {
-        ArgumentNullException.ThrowIfNull(options);
         _log = log ?? (_ => { });
         _handler = handler;
         _options = options with

@@ -1,7 +1,7 @@
 namespace MesosMock.Demo;
 
 /// <summary>Settings of the demo framework.</summary>
-public sealed record DemoOptions
+internal sealed record DemoOptions
 {
     /// <summary>Default name of the framework.</summary>
     public const string NameDefault = "demo";

@@ -3,8 +3,7 @@ namespace MesosMock.Protocol;
 /// <summary>
 /// The value of a <c>bytes</c> field: immutable, compared by content. The default is empty.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct Bytes : IEquatable<Bytes>
+internal readonly struct Bytes : IEquatable<Bytes>
 {
     private readonly byte[]? content;
 

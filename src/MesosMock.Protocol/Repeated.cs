@@ -9,8 +9,7 @@ namespace MesosMock.Protocol;
 /// </summary>
 /// <typeparam name="T">The type of one item.</typeparam>
 [CollectionBuilder(typeof(RepeatedExtensions), nameof(RepeatedExtensions.Create))]
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct Repeated<T> : IReadOnlyList<T>, IEquatable<Repeated<T>>
+internal readonly struct Repeated<T> : IReadOnlyList<T>, IEquatable<Repeated<T>>
 {
     private readonly T[]? items;
 
@@ -113,8 +112,7 @@ internal struct RepeatedBuilder<T>
 }
 
 /// <summary>Creates repeated values, also for collection expressions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RepeatedExtensions
+internal static class RepeatedExtensions
 {
     /// <summary>Copies the items.</summary>
     /// <typeparam name="T">The type of one item.</typeparam>

@@ -7,8 +7,7 @@ using System.Text.Unicode;
 namespace MesosMock.Protocol;
 
 /// <summary>Writes messages to bytes and reads them back, in both encodings.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WireCodec
+internal static class WireCodec
 {
     /// <summary>Writes one message, without allocating when the buffer has room.</summary>
     /// <typeparam name="T">The message's type.</typeparam>
@@ -18,7 +17,6 @@ public static class WireCodec
     public static void Write<T>(T message, WireFormat format, IBufferWriter<byte> output)
         where T : IWireMessage<T>
     {
-        ArgumentNullException.ThrowIfNull(output);
         if (format == WireFormat.Json)
         {
             var json = new JsonOutput(output);
@@ -43,7 +41,6 @@ public static class WireCodec
     public static void WriteAsGiven<T>(T message, IBufferWriter<byte> output)
         where T : IWireMessage<T>
     {
-        ArgumentNullException.ThrowIfNull(output);
         var json = new JsonOutput(output) { OmitsUnset = true };
         T.WriteJson(message, ref json);
         json.Flush();
@@ -122,8 +119,7 @@ public static class WireCodec
 /// the codec behind it is internal. Use <see cref="WireCodec"/> to write and read messages.
 /// </summary>
 /// <typeparam name="TSelf">The record itself.</typeparam>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IWireMessage<TSelf>
+internal interface IWireMessage<TSelf>
     where TSelf : IWireMessage<TSelf>
 {
     /// <summary>The message's fields.</summary>
@@ -146,8 +142,7 @@ public interface IWireMessage<TSelf>
 }
 
 /// <summary>The two encodings that a Mesos master supports.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum WireFormat
+internal enum WireFormat
 {
     /// <summary><c>application/json</c>, with the mapping rules of Mesos itself.</summary>
     Json,
@@ -161,8 +156,7 @@ public enum WireFormat
 /// <param name="Detail">
 /// Mesos's error text without its beginning, which names the step. Empty for protobuf.
 /// </param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct WireError(WireErrorKind Kind, string Detail)
+internal readonly record struct WireError(WireErrorKind Kind, string Detail)
 {
     /// <summary>The error of every protobuf body that cannot be read.</summary>
     internal static WireError BadProtobuf => new(WireErrorKind.Protobuf, "");
@@ -184,8 +178,7 @@ public readonly record struct WireError(WireErrorKind Kind, string Detail)
 }
 
 /// <summary>The step at which reading a body failed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum WireErrorKind
+internal enum WireErrorKind
 {
     /// <summary>There is no error.</summary>
     None,

@@ -10,8 +10,7 @@ namespace MesosMock.Server;
 /// process.</summary>
 /// <param name="options">The options that the server was started with.</param>
 /// <param name="server">The server.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ClientSetup(MasterServerOptions options, MasterServer server) : IDisposable
+internal sealed class ClientSetup(MasterServerOptions options, MasterServer server) : IDisposable
 {
     private readonly PrivateFolder _folder = new();
 

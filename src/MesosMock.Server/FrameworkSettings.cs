@@ -5,8 +5,7 @@ namespace MesosMock.Server;
 /// <param name="CaFile">The file of the certificate authority to trust; null for none.</param>
 /// <param name="CertFile">The file of a client certificate; null for none.</param>
 /// <param name="KeyFile">The private key's file; null if <c>CertFile</c> contains the key.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FrameworkSettings(
+internal sealed record FrameworkSettings(
     IReadOnlyList<string> Masters, string? CaFile, string? CertFile, string? KeyFile = null)
 {
     /// <summary>The variables such as <c>MESOSMOCK_CA_FILE</c> that have a value.</summary>

@@ -41,7 +41,8 @@ internal static class KestrelFactory
         ILoggerFactory loggers,
         RequestNotes? notes = null)
         where TListener : IConnectionListenerFactory, IConnectionListener => new(
-            Options.Create(CreateOptions(options, (IPEndPoint)listener.EndPoint, tls, notes)),
+            new OptionsWrapper<KestrelServerOptions>(
+                CreateOptions(options, (IPEndPoint)listener.EndPoint, tls, notes)),
             listener,
             loggers);
 

@@ -6,8 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.Server;
 
 /// <summary>A running mock master: a cluster, its loop, and the web server in front.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MasterServer : IAsyncDisposable
+internal sealed class MasterServer : IAsyncDisposable
 {
     /// <summary>
     /// The maximum number of open connections; further connections are closed at once. Since a
@@ -132,8 +131,6 @@ public sealed class MasterServer : IAsyncDisposable
     public static async Task<MasterServer> StartAsync(
         MasterServerOptions options, ILoggerFactory loggers, TimeProvider time)
     {
-        ArgumentNullException.ThrowIfNull(options);
-        ArgumentNullException.ThrowIfNull(time);
         MasterServer? server = null;
         for (var i = 1; server is null; i++)
         {

@@ -3,5 +3,4 @@ namespace MesosMock.Simulation;
 /// <summary>An address and a port that an agent listens on.</summary>
 /// <param name="Ip">An IPv4 or IPv6 literal.</param>
 /// <param name="Port">1 to 65535.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AgentEndPoint(string Ip, int Port);
+internal sealed record AgentEndPoint(string Ip, int Port);

@@ -4,8 +4,7 @@ namespace MesosMock.Simulation;
 /// <param name="Status">The HTTP status code.</param>
 /// <param name="Body">The plain text of the answer; empty where Mesos sends none.</param>
 /// <param name="Content">Further content of the answer; null for plain text.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct CallReply(
+internal readonly record struct CallReply(
     int Status, string Body, ReplyContent? Content = null)
 {
     /// <summary>202 without a body: the call was accepted. Its outcome is not known yet.</summary>
@@ -38,8 +37,7 @@ public readonly record struct CallReply(
 }
 
 /// <summary>Content of an answer besides its status and text. A closed set of cases.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record ReplyContent
+internal abstract record ReplyContent
 {
     private ReplyContent()
     {
@@ -102,8 +100,7 @@ public abstract record ReplyContent
 }
 
 /// <summary>How an HTTP response ends when a fault truncates it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum AnswerEnd
+internal enum AnswerEnd
 {
     /// <summary>The connection is closed.</summary>
     Fin,
@@ -116,8 +113,7 @@ public enum AnswerEnd
 }
 
 /// <summary>What a fault does to the delivery of an HTTP response.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum ReplySpoil
+internal enum ReplySpoil
 {
     /// <summary>The answer is delivered.</summary>
     None,

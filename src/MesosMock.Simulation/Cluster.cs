@@ -4,8 +4,7 @@ namespace MesosMock.Simulation;
 /// The simulator: a master, its agents and everything that runs on them. Commands and time drive
 /// it; effects are its output. It never waits and reads no clock. One caller at a time.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Cluster
+internal sealed class Cluster
 {
     private readonly Simulator _simulator;
 
@@ -64,7 +63,6 @@ public sealed class Cluster
     /// <param name="selector">A selector of one kind.</param>
     public int Count(Selector selector)
     {
-        ArgumentNullException.ThrowIfNull(selector);
         var targets = _simulator.Targets;
         return targets.Find(selector.Kind, selector).Count + targets.CountLeftBehind(selector);
     }

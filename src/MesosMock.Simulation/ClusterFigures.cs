@@ -4,8 +4,7 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation;
 
 /// <summary>A snapshot of the mock's own monitoring metrics.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterFigures
+internal sealed record ClusterFigures
 {
     /// <summary>The current simulated time.</summary>
     public required double UnixSeconds { get; init; }

@@ -15,8 +15,7 @@ namespace MesosMock.Simulation;
 /// </param>
 /// <param name="TasksRefused">Launches that were answered with TASK_ERROR.</param>
 /// <param name="FaultsFired">How often faults fired; dry runs do not count.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterSummary(
+internal sealed record ClusterSummary(
     ulong Seed,
     Instant Started,
     Instant Now,

@@ -5,8 +5,7 @@ namespace MesosMock.Simulation;
 
 /// <summary>An input to the simulator. Time is the only other input, so a log of both describes a
 /// whole simulation.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record Command
+internal abstract record Command
 {
     private Command()
     {
@@ -232,7 +231,6 @@ public abstract record Command
     // of the simulator, such as a fuzzer.
 
     /// <summary>The connection between agent and master broke; the agent keeps running.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record BreakAgent(AgentId AgentId) : Command;
 
     /// <summary>
@@ -241,19 +239,15 @@ public abstract record Command
     /// </summary>
     /// <param name="AgentId">The agent.</param>
     /// <param name="Message">The reason, as Mesos words it.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record LoseAgent(AgentId AgentId, string Message) : Command;
 
     /// <summary>A disconnected or unreachable agent re-registers under its own id.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record ReturnAgent(AgentId AgentId) : Command;
 
     /// <summary>An agent shuts down cleanly and unregisters.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record UnregisterAgent(AgentId AgentId) : Command;
 
     /// <summary>An operator marks an agent as gone, which is permanent.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record MarkAgentGone(AgentId AgentId) : Command;
 
     /// <summary>An operator drains an agent.</summary>
@@ -261,12 +255,10 @@ public abstract record Command
     /// <param name="MaxGracePeriod">Upper limit for the kill grace period of the agent's tasks;
     /// null for no limit.</param>
     /// <param name="MarkGone">Whether the agent is marked gone once it is drained.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record DrainAgent(AgentId AgentId, TimeSpan? MaxGracePeriod, bool MarkGone)
         : Command;
 
     /// <summary>An operator deactivates or reactivates an agent.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record SetAgentActive(AgentId AgentId, bool IsActive) : Command;
 
     /// <summary>An executor process exits by itself.</summary>
@@ -274,12 +266,10 @@ public abstract record Command
     /// <param name="AgentId">The executor's agent.</param>
     /// <param name="ExecutorId">The executor's id; for a command task, the task's id.</param>
     /// <param name="Status">The raw wait status: exit code times 256, or the signal.</param>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record EndExecutor(
         FrameworkId FrameworkId, AgentId AgentId, ExecutorId ExecutorId, int Status) : Command;
 
     /// <summary>An executor sends a message to its scheduler.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public sealed record ExecutorMessage(
         FrameworkId FrameworkId, AgentId AgentId, ExecutorId ExecutorId, Protocol.Bytes Data)
         : Command;

@@ -3,8 +3,7 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation;
 
 /// <summary>All output of the simulator. The caller carries out effects in this order.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record Effect
+internal abstract record Effect
 {
     private Effect()
     {

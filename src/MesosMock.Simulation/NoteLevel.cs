@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation;
 
 /// <summary>The severity of a line in the master's log.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum NoteLevel
+internal enum NoteLevel
 {
     /// <summary>The log level of normal but noteworthy events.</summary>
     Information,

@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation;
 
 /// <summary>What can be read from the simulator without changing it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum Reading
+internal enum Reading
 {
     /// <summary>A master's metrics: <see cref="ReplyContent.Metrics"/>.</summary>
     Metrics,

@@ -1,6 +1,5 @@
 using System.Collections.ObjectModel;
 using System.ComponentModel;
-using MesosMock.Demo;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Testing;

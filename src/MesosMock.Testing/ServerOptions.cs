@@ -146,13 +146,13 @@ internal static class ServerOptions
 
         foreach (var rule in cluster.TaskRules)
         {
-            if (!Simulation.Targets.Selector.TryParse(rule.Match, out _, out var error))
+            if (!Selector.TryParse(rule.Match, out _, out var error))
             {
                 throw new ArgumentException($"Task rule {rule.Match}: {error}");
             }
         }
 
-        if (!Simulation.Targets.Selector.TryParse(cluster.RealTasks.Match, out _, out var mistake))
+        if (!Selector.TryParse(cluster.RealTasks.Match, out _, out var mistake))
         {
             throw new ArgumentException($"Real tasks {cluster.RealTasks.Match}: {mistake}");
         }

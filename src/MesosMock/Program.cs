@@ -1,5 +1,3 @@
-using MesosMock.Server.Processes;
-
 AddressSpace.LimitMallocArenas();
 if (AddressSpace.FindProblem() is { } problem)
 {

@@ -1,4 +1,4 @@
-namespace MesosMock.Demo;
+namespace MesosMock.Testing;
 
 /// <summary>A connection failure that was, or may have been, caused by TLS.</summary>
 /// <param name="message">What is wrong, and what to do.</param>

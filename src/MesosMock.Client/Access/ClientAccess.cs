@@ -3,7 +3,7 @@ using System.Net.Security;
 using System.Text;
 using static System.Net.Security.TlsCipherSuite;
 
-namespace MesosMock.Demo;
+namespace MesosMock.Testing;
 
 /// <summary>The TLS trust settings and credentials that a client needs to reach a protected
 /// master.</summary>

@@ -1,4 +1,4 @@
-namespace MesosMock.Client.Control;
+namespace MesosMock.Testing;
 
 /// <summary>How a framework does at present. Its line on the board shows the same.</summary>
 public sealed record MockHealth

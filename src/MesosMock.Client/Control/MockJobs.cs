@@ -1,4 +1,4 @@
-namespace MesosMock.Client.Control;
+namespace MesosMock.Testing;
 
 /// <summary>What has become of the jobs of the framework under test.</summary>
 public sealed record MockJobs

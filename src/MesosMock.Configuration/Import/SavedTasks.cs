@@ -4,7 +4,6 @@ using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
 using MesosMock.Simulation;
-using MesosMock.Simulation.Master;
 
 namespace MesosMock.Configuration.Import;
 

@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Configuration.Keys;

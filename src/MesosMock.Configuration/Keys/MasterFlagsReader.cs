@@ -1,5 +1,4 @@
 using System.Globalization;
-using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Resources;
 
 namespace MesosMock.Configuration.Keys;

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Master;
-
 namespace MesosMock.Console.Data;
 
 /// <summary>An offer in the list.</summary>

@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Data;
 

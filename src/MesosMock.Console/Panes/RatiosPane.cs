@@ -1,5 +1,4 @@
 using MesosMock.Simulation.Emulation;
-using MesosMock.Simulation.Master;
 
 namespace MesosMock.Console.Panes;
 

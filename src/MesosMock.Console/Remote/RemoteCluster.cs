@@ -1,5 +1,4 @@
 using System.Text.Json;
-using MesosMock.Demo;
 using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;

@@ -68,10 +68,6 @@ internal sealed class CodeWriter
 /// <summary>Generates the XML documentation for the types and fields of the wire schema.</summary>
 internal static class Docs
 {
-    /// <summary>Hides a type from editors, because users of the package never encounter the wire
-    /// types.</summary>
-    public const string Hidden = "[EditorBrowsable(EditorBrowsableState.Never)]";
-
     private const int Width = 92;
 
     /// <summary>Documents a message or an enum with its source.</summary>

@@ -7,7 +7,7 @@ internal static class EnumEmitter
     {
         var type = wireEnum.TypeName;
         Docs.Type(code, wireEnum);
-        code.Line(Docs.Hidden).Open($"public enum {type}");
+        code.Open($"internal enum {type}");
         foreach (var member in wireEnum.Members)
         {
             var sentence = member.Doc.Length > 0 ? member.Doc + " " : "";

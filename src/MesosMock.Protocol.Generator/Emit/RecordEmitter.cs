@@ -49,15 +49,14 @@ internal static class RecordEmitter
 
         var parameters = message.Fields
             .Select(field => CSharpTypes.Property(message, field) + " " + field.PropertyName);
-        code.Line(Docs.Hidden)
-            .Line($"public readonly record struct {message.TypeName}(")
+        code.Line($"internal readonly record struct {message.TypeName}(")
             .Line($"    {string.Join(", ", parameters)})")
             .Open($"    : {interfaces}");
     }
 
     private static void EmitClass(CodeWriter code, WireMessage message, string interfaces)
     {
-        code.Line(Docs.Hidden).Open($"public sealed record {message.TypeName} : {interfaces}");
+        code.Open($"internal sealed record {message.TypeName} : {interfaces}");
         foreach (var field in message.Fields)
         {
             if (field.IsTracked)

@@ -217,8 +217,7 @@ internal delegate bool JsonItemReader<T>(
 /// <param name="Line">The line; 1 is the first.</param>
 /// <param name="Column">The character in the line; 1 is the first.</param>
 /// <param name="Message">The error message.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record JsonProblem(int Line, int Column, string Message)
+internal sealed record JsonProblem(int Line, int Column, string Message)
 {
     /// <summary>The unknown name; null for other mistakes.</summary>
     public string? Given { get; init; }

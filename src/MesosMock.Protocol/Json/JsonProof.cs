@@ -7,8 +7,7 @@ namespace MesosMock.Protocol.Json;
 /// Checks JSON that a user wrote. A master ignores unknown fields and values; here they are
 /// mistakes, and each is reported with its position.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class JsonProof
+internal static class JsonProof
 {
     /// <summary>Finds the first error in JSON that a user wrote.</summary>
     /// <typeparam name="T">The expected type of message.</typeparam>

@@ -7,8 +7,7 @@ namespace MesosMock.Protocol.RecordIo;
 /// (3rdparty/stout/include/stout/recordio.hpp, <c>recordio::Decoder</c>). Feed it bytes, then read
 /// records until there are no more. After an error nothing more can be read.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RecordIoReader
+internal sealed class RecordIoReader
 {
     /// <summary>The default limit for the size of a record: 256 MiB.</summary>
     public const int DefaultRecordSizeMax = 256 * 1024 * 1024;

@@ -7,8 +7,7 @@ namespace MesosMock.Protocol.RecordIo;
 /// Frames messages as RecordIO: the length in decimal, a line feed, then that many bytes
 /// (3rdparty/stout/include/stout/recordio.hpp, <c>recordio::encode</c>).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RecordIoWriter
+internal static class RecordIoWriter
 {
     /// <summary>The longest RecordIO header: the digits of the largest length, and the line
     /// feed.</summary>
@@ -23,7 +22,6 @@ public static class RecordIoWriter
     public static void Write<T>(T message, WireFormat format, IBufferWriter<byte> output)
         where T : IWireMessage<T>
     {
-        ArgumentNullException.ThrowIfNull(output);
         using var buffer = RecordBuffer.Take();
         WireCodec.Write(message, format, buffer);
         Write(buffer.Body, output);
@@ -35,7 +33,6 @@ public static class RecordIoWriter
     /// once.</param>
     public static void Write(ReadOnlySpan<byte> content, IBufferWriter<byte> output)
     {
-        ArgumentNullException.ThrowIfNull(output);
         var span = output.GetSpan(HeaderSizeMax + content.Length);
         Utf8Formatter.TryFormat(content.Length, span, out var written);
         span[written++] = (byte)'\n';

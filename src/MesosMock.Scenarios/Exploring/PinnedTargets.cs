@@ -1,6 +1,5 @@
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Exploring;
 

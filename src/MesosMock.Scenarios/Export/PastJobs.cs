@@ -1,6 +1,5 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.Scenarios.Export;
 

@@ -1,4 +1,4 @@
-using MesosMock.Simulation.State;
+using MesosMock.Simulation.Master;
 using static MesosMock.Scenarios.Export.ScenarioWriter;
 
 namespace MesosMock.Scenarios.Export;

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Selectors;
-
 namespace MesosMock.Scenarios.Export;
 
 /// <summary>What the exported stories have recorded of the framework's work before their failures.

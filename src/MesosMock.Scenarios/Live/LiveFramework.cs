@@ -1,7 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
 using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 
 namespace MesosMock.Scenarios.Live;

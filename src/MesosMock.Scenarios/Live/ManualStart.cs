@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Live;
 

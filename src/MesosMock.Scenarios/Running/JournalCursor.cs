@@ -1,7 +1,6 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
-using MesosMock.Simulation.Selectors;
 using Finding = MesosMock.Simulation.Lint.Finding;
 
 namespace MesosMock.Scenarios.Running;

@@ -2,8 +2,6 @@ using MesosMock.Protocol.V1;
 using MesosMock.Simulation;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
-using MesosMock.Simulation.State;
 
 namespace MesosMock.Scenarios.Running;
 

@@ -1,7 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Supervision;
 

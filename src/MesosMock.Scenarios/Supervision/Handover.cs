@@ -1,4 +1,3 @@
-using MesosMock.Server.Common;
 using MesosMock.Simulation;
 
 namespace MesosMock.Scenarios.Supervision;

@@ -1,5 +1,4 @@
 using System.Reflection;
-using MesosMock.Server.Processes;
 
 namespace MesosMock.Scenarios.Supervision;
 

@@ -1,5 +1,4 @@
 using System.Text;
-using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Supervision;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Supervision;
 

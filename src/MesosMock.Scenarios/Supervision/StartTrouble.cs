@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MesosMock.Server.Common;
 
 namespace MesosMock.Scenarios.Supervision;
 

@@ -1,4 +1,3 @@
-using MesosMock.Server.Common;
 using MesosMock.Server.Monitoring;
 
 namespace MesosMock.Scenarios.Supervision;

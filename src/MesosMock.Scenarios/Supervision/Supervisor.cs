@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using MesosMock.Server.Common;
 using MesosMock.Server.Loop;
 using MesosMock.Simulation.Journal;
 

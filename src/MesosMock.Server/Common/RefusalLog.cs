@@ -1,11 +1,10 @@
 using Microsoft.Extensions.Logging;
 
-namespace MesosMock.Server;
+namespace MesosMock.Server.Common;
 
 /// <summary>A logger for a mock without a log. It keeps only the reason why a client was last
 /// refused before reaching the cluster.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RefusalLog : ILoggerFactory, ILogger
+internal sealed class RefusalLog : ILoggerFactory, ILogger
 {
     private volatile string? _lastRefusal;
 
@@ -34,7 +33,6 @@ public sealed class RefusalLog : ILoggerFactory, ILogger
         Exception? exception,
         Func<TState, Exception?, string> formatter)
     {
-        ArgumentNullException.ThrowIfNull(formatter);
         if (eventId.Id is ServerLog.AuthenticationFailedId or ServerLog.HandshakeFailedId)
         {
             _lastRefusal = formatter(state, exception);

@@ -1,6 +1,5 @@
 using System.Text.Json;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 using CallType = MesosMock.Protocol.V1.Scheduler.CallType;
 

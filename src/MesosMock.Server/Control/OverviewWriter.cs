@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.State;
 using MesosMock.Simulation.Stories;
 using MesosMock.Simulation.Timelines;
 

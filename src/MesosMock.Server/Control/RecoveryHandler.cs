@@ -1,5 +1,4 @@
 using System.Text.Json;
-using MesosMock.Simulation.Waits;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;

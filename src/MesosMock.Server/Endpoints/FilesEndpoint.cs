@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.Text;
 using MesosMock.Protocol.V1.Master;
-using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Extensions;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
-using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;

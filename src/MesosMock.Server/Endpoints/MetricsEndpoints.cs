@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;

@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1.Master;
-using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;
 

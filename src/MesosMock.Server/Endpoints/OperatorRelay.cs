@@ -1,6 +1,5 @@
 using System.Text;
 using MesosMock.Protocol.V1.Master;
-using MesosMock.Simulation.Master;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Endpoints;

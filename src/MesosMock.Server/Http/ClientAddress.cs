@@ -1,6 +1,5 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Master;
 
 namespace MesosMock.Server.Http;
 

@@ -1,8 +1,7 @@
-namespace MesosMock.Server.Security;
+namespace MesosMock.Server.Options;
 
 /// <summary>Who must authenticate over HTTP, and how.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AuthenticationOptions
+internal sealed record AuthenticationOptions
 {
     private static readonly IReadOnlyList<AuthenticationScheme> Basic =
         [AuthenticationScheme.Basic];
@@ -81,8 +80,7 @@ public sealed record AuthenticationOptions
 }
 
 /// <summary>A way to authenticate over HTTP.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum AuthenticationScheme
+internal enum AuthenticationScheme
 {
     /// <summary>HTTP Basic authentication with a principal and a secret.</summary>
     Basic,

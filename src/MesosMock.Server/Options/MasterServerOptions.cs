@@ -1,10 +1,9 @@
 using System.Net;
 
-namespace MesosMock.Server;
+namespace MesosMock.Server.Options;
 
 /// <summary>The options of a server.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MasterServerOptions
+internal sealed record MasterServerOptions
 {
     /// <summary>The address to listen on.</summary>
     /// <value>Default 127.0.0.1.</value>

@@ -1,10 +1,9 @@
 using System.Net.Security;
 
-namespace MesosMock.Server.Security;
+namespace MesosMock.Server.Options;
 
 /// <summary>The TLS settings of masters and agents.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TlsOptions
+internal sealed record TlsOptions
 {
     /// <summary>Whether TLS is on. Mesos variable <c>LIBPROCESS_SSL_ENABLED</c>.</summary>
     /// <value>Default false.</value>
@@ -97,8 +96,7 @@ public sealed record TlsOptions
 /// <summary>A certificate and its private key.</summary>
 /// <param name="Chain">The certificate as PEM, then those of its issuers, if any.</param>
 /// <param name="Key">The key as PEM, not encrypted.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record PemCertificate(string Chain, string Key)
+internal sealed record PemCertificate(string Chain, string Key)
 {
     /// <summary>Returns only the certificate chain, since the private key is a secret.</summary>
     public override string ToString() => Chain;

@@ -1,10 +1,9 @@
-namespace MesosMock.Server;
+namespace MesosMock.Server.Processes;
 
 /// <summary>
 /// A temporary folder that only this user can read. It is made when it is first needed.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class PrivateFolder : IDisposable
+internal sealed class PrivateFolder : IDisposable
 {
     private readonly Lazy<DirectoryInfo> _folder = new(Create);
 

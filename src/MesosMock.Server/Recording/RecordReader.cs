@@ -331,8 +331,7 @@ internal static class RecordedParts
 /// <summary>The file is not a record file, or not one of this format version.</summary>
 /// <param name="line">The number of the bad line, from 1.</param>
 /// <param name="message">What is wrong with the line.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class RecordException(int line, string message) : Exception(message)
+internal sealed class RecordException(int line, string message) : Exception(message)
 {
     /// <summary>The number of the bad line, from 1.</summary>
     public int Line => line;

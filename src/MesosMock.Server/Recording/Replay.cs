@@ -8,8 +8,7 @@ namespace MesosMock.Server.Recording;
 
 /// <summary>Replays a record file and compares the simulator's output with the recorded
 /// digests.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Replay
+internal static class Replay
 {
     private const int HeaderLine = 1;
 
@@ -140,8 +139,7 @@ public static class Replay
 /// <param name="Command">A short description of the command whose result differed.</param>
 /// <param name="EffectsRecorded">The number of the command's effects in the record.</param>
 /// <param name="EffectsReplayed">The number of the command's effects in the replay.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReplayDifference(
+internal sealed record ReplayDifference(
     int Line, string Command, long EffectsRecorded, long EffectsReplayed)
 {
     /// <summary>The first journal entries that the replay produced where it diverged from the
@@ -153,8 +151,7 @@ public sealed record ReplayDifference(
 /// <param name="Commands">The number of replayed commands.</param>
 /// <param name="Effects">The number of the simulator's effects.</param>
 /// <param name="Digest">The digest of what the simulator did.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ReplayResult(long Commands, long Effects, string Digest)
+internal sealed record ReplayResult(long Commands, long Effects, string Digest)
 {
     /// <summary>Whether the record file lacks its closing line, as after <c>kill -9</c>. Then there
     /// is no proof of what its last command did.</summary>

@@ -3,7 +3,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.ZooKeeper;

@@ -8,8 +8,7 @@ namespace MesosMock.Server.ZooKeeper;
 /// Where masters register: <c>zk://user:password@host:port,host:port/path</c>
 /// (include/mesos/zookeeper/url.hpp).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ZooKeeperUrl
+internal sealed class ZooKeeperUrl
 {
     private const string Scheme = "zk://";
     private const string Mask = "***";
@@ -47,7 +46,6 @@ public sealed class ZooKeeperUrl
         [NotNullWhen(true)] out ZooKeeperUrl? url,
         [NotNullWhen(false)] out string? problem)
     {
-        ArgumentNullException.ThrowIfNull(text);
         url = null;
         text = text.Trim();
         if (!text.StartsWith(Scheme, StringComparison.Ordinal))

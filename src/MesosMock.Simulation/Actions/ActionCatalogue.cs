@@ -4,8 +4,7 @@ namespace MesosMock.Simulation.Actions;
 /// All actions on the cluster. The control API, the command line, the console, undo and the
 /// documentation all read this list.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ActionCatalogue
+internal static class ActionCatalogue
 {
     private static readonly ClusterAction[] Actions =
     [
@@ -82,8 +81,7 @@ public static class ActionCatalogue
 /// <param name="Name">Noun and verb, such as <c>agents partition</c>.</param>
 /// <param name="Title">A few words for a menu, which name the action's object.</param>
 /// <param name="Help">One sentence.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ActionInfo(string Name, string Title, string Help)
+internal sealed record ActionInfo(string Name, string Title, string Help)
 {
     /// <summary>The kind of the action's targets; null if it needs no selector.</summary>
     public TargetKind? Targets { get; init; }
@@ -237,8 +235,7 @@ internal sealed class PlainAction(ActionInfo info) : ClusterAction
 }
 
 /// <summary>How dangerous an action is. Only a console asks for a confirmation.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum Danger
+internal enum Danger
 {
     /// <summary>The action breaks nothing.</summary>
     None,
@@ -254,8 +251,7 @@ public enum Danger
 }
 
 /// <summary>Whether an action can be undone.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum UndoKind
+internal enum UndoKind
 {
     /// <summary>The action cannot be undone, since frameworks have been told of a final
     /// outcome.</summary>

@@ -7,8 +7,7 @@ namespace MesosMock.Simulation.Actions;
 /// <param name="Name">The parameter's name in lines, such as <c>return-after</c>.</param>
 /// <param name="Type">The type of the parameter's value.</param>
 /// <param name="Help">What the parameter means, in a few words.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ActionParameter(string Name, ParameterType Type, string Help)
+internal sealed record ActionParameter(string Name, ParameterType Type, string Help)
 {
     /// <summary>The parameter's value if the line does not set it; null for none.</summary>
     public string? Default { get; init; }
@@ -50,8 +49,7 @@ public sealed record ActionParameter(string Name, ParameterType Type, string Hel
 }
 
 /// <summary>The types of the values of parameters.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum ParameterType
+internal enum ParameterType
 {
     /// <summary>A parameter whose value is a duration such as <c>30s</c>; a bare number is
     /// seconds.</summary>

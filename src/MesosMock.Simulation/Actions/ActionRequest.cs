@@ -3,8 +3,7 @@ using System.Text;
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>Joins the parts of an action to one line.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ActionRequest
+internal static class ActionRequest
 {
     /// <summary>Writes an action line from its parts.</summary>
     /// <param name="action">A whole line, or noun and verb.</param>
@@ -16,7 +15,6 @@ public static class ActionRequest
         string? targets,
         IEnumerable<KeyValuePair<string, string>> parameters)
     {
-        ArgumentNullException.ThrowIfNull(parameters);
         var line = new StringBuilder(action);
         if (targets is not null)
         {
@@ -36,7 +34,6 @@ public static class ActionRequest
     /// <returns>The line.</returns>
     public static string ToLine(IReadOnlyList<string> words)
     {
-        ArgumentNullException.ThrowIfNull(words);
         if (words is [BreakActions.Noun, ..])
         {
             // An expression takes the rest of the line, and has its own rules for quotes.

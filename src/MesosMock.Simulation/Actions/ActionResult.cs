@@ -7,8 +7,7 @@ namespace MesosMock.Simulation.Actions;
 /// <param name="Touched">The action's targets, in a defined order.</param>
 /// <param name="Undo">Whether the action can be undone.</param>
 /// <param name="UndoAction">The line that undoes the action; null if there is none.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ActionResult(
+internal sealed record ActionResult(
     long Sequence,
     string Line,
     string Effect,
@@ -78,8 +77,7 @@ internal sealed record ActionOutcome
 /// <summary>A target of an action.</summary>
 /// <param name="Kind">The target's kind.</param>
 /// <param name="Id">The target's full id.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TouchedTarget(TargetKind Kind, string Id);
+internal readonly record struct TouchedTarget(TargetKind Kind, string Id);
 
 /// <summary>Writes counts with their nouns.</summary>
 internal static class Counts

@@ -1,7 +1,7 @@
 // Targets found so far, by kind and selectors, or why there are none.
 using TargetCache = System.Collections.Generic.Dictionary<
-    (MesosMock.Simulation.Targets.TargetKind Kind, string Selectors),
-    (object Found, MesosMock.Simulation.Actions.ActionRefusal? Missing)>;
+    (MesosMock.Simulation.Selectors.TargetKind Kind, string Selectors),
+    (object Found, MesosMock.Simulation.Common.ActionRefusal? Missing)>;
 
 namespace MesosMock.Simulation.Actions;
 

@@ -3,8 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Agents;
 
 /// <summary>The paths of executors' sandboxes (src/slave/paths.cpp).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SandboxPaths
+internal static class SandboxPaths
 {
     /// <summary>An agent's flag <c>--work_dir</c>.</summary>
     public const string WorkDirectory = "/var/lib/mesos/agent";

@@ -241,7 +241,7 @@ internal sealed class StatusUpdateStream(TaskStatusInfo first)
     public TaskStatusInfo InFlight { get; private set; } = first;
 
     /// <summary>When the update in flight was first sent; null before.</summary>
-    public Time.Instant? SentAt { get; set; }
+    public Instant? SentAt { get; set; }
 
     /// <summary>The entry of the journal that caused the update in flight, if it had to wait.
     /// </summary>

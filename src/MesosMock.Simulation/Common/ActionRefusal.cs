@@ -1,6 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 
-namespace MesosMock.Simulation.Actions;
+namespace MesosMock.Simulation.Common;
 
 /// <summary>Why an action was refused.</summary>
 /// <param name="Status">
@@ -9,8 +9,7 @@ namespace MesosMock.Simulation.Actions;
 /// </param>
 /// <param name="Message">What is wrong and what is allowed, in one line.</param>
 /// <param name="Nearest">Similar names that may have been meant.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
+internal sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
 {
     /// <summary>The message with what a screen needs to word it. It is not public, since the
     /// digests in record files cover the public members.</summary>

@@ -7,8 +7,7 @@ namespace MesosMock.Simulation.Common;
 
 /// <summary>The wire names of an enum's values, for writing and for lenient parsing.</summary>
 /// <typeparam name="T">The enum.</typeparam>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class EnumNames<T>
+internal static class EnumNames<T>
     where T : struct, Enum
 {
     private const int NearestMax = 3;

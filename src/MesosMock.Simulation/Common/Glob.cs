@@ -1,9 +1,8 @@
-namespace MesosMock.Simulation.Words;
+namespace MesosMock.Simulation.Common;
 
 /// <summary>A pattern in which <c>*</c> matches any text and <c>?</c> any one character.</summary>
 /// <param name="Text">The pattern.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Glob(string Text)
+internal sealed record Glob(string Text)
 {
     // Limits the length of a glob with a star, since matching may retry the part after the star at
     // each character of the text.

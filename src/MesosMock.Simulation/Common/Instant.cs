@@ -1,9 +1,8 @@
-namespace MesosMock.Simulation.Time;
+namespace MesosMock.Simulation.Common;
 
 /// <summary>A moment of simulated time.</summary>
 /// <param name="Ticks">Units of 100 ns since 1970-01-01T00:00:00Z; never negative.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct Instant(long Ticks) : IComparable<Instant>
+internal readonly record struct Instant(long Ticks) : IComparable<Instant>
 {
     /// <summary>The Unix epoch; the default start of simulated time.</summary>
     public static Instant Epoch => default;
@@ -52,5 +51,4 @@ public readonly record struct Instant(long Ticks) : IComparable<Instant>
 /// <summary>How simulated time runs.</summary>
 /// <param name="Speed">Simulated seconds per real second; above 0.</param>
 /// <param name="IsPaused">Whether time stands still.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ClockState(double Speed, bool IsPaused);
+internal readonly record struct ClockState(double Speed, bool IsPaused);

@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
-namespace MesosMock.Simulation;
+namespace MesosMock.Simulation.Common;
 
 /// <summary>Checks conditions that only a bug in our own code can violate, in release builds,
 /// too.</summary>
@@ -22,6 +22,5 @@ internal static class Invariant
 /// <summary>
 /// The simulator reached a state that its own rules exclude: a bug in the simulator.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class InvariantBrokenException(string condition)
+internal sealed class InvariantBrokenException(string condition)
     : Exception($"This must be true and is not: {condition}");

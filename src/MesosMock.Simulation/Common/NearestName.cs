@@ -1,8 +1,7 @@
-namespace MesosMock.Simulation.Words;
+namespace MesosMock.Simulation.Common;
 
 /// <summary>Finds the valid name closest to a misspelled one, for "did you mean" hints.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class NearestName
+internal static class NearestName
 {
     // Limits the length of compared names, since edit distance needs time and memory proportional
     // to the product of both lengths.
@@ -14,7 +13,6 @@ public static class NearestName
     /// <returns>The nearest name, or null if none is similar.</returns>
     public static string? Find(string given, IEnumerable<string> known)
     {
-        ArgumentNullException.ThrowIfNull(known);
         string? nearest = null;
         var least = TooFar(given);
         foreach (var name in known)
@@ -38,7 +36,6 @@ public static class NearestName
     public static IReadOnlyList<string> FindAll(
         string given, IEnumerable<string> known, int countMax = 3)
     {
-        ArgumentNullException.ThrowIfNull(known);
         var tooFar = TooFar(given);
         return
         [

@@ -3,8 +3,7 @@ using System.Buffers;
 namespace MesosMock.Simulation.Common;
 
 /// <summary>Quotes text as one word of an action line or a selector.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class QuotedText
+internal static class QuotedText
 {
     /// <summary>Whether a text needs no quotes to be one word of an action line.</summary>
     /// <param name="text">Any text.</param>
@@ -18,7 +17,6 @@ public static class QuotedText
     /// <param name="text">Any text.</param>
     public static string Of(string text)
     {
-        ArgumentNullException.ThrowIfNull(text);
         const string Quote = "\"";
         var escaped = text.Replace(Quote, Quote + Quote, StringComparison.Ordinal);
         return Quote + escaped + Quote;

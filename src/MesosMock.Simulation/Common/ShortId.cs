@@ -4,8 +4,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Simulation.Common;
 
 /// <summary>The part of an id that differs from others: <c>S2</c> of <c>uuid-S2</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class ShortId
+internal static partial class ShortId
 {
     // Characters kept at each end of a long id.
     private const int Kept = 12;
@@ -21,7 +20,6 @@ public static partial class ShortId
     /// prefix.</summary>
     public static ReadOnlySpan<char> Of(string id)
     {
-        ArgumentNullException.ThrowIfNull(id);
         var hasMasterPrefix = id.LastIndexOf('-') == UuidLength
             && Guid.TryParseExact(id.AsSpan(0, UuidLength), "D", out _);
         return hasMasterPrefix ? id.AsSpan(UuidLength + 1) : id;

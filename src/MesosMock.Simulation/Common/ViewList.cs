@@ -1,12 +1,11 @@
 using System.Collections;
 
-namespace MesosMock.Simulation.Views;
+namespace MesosMock.Simulation.Common;
 
 /// <summary>An immutable, ordered list of snapshots. It is stored in pages (arrays), which it
 /// shares with earlier and later versions of the list.</summary>
 /// <typeparam name="T">The type of one snapshot.</typeparam>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly struct ViewList<T> : IReadOnlyList<T>
+internal readonly struct ViewList<T> : IReadOnlyList<T>
 {
     private static readonly int[] OneStart = [0];
 

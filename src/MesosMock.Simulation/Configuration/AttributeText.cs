@@ -6,8 +6,7 @@ namespace MesosMock.Simulation.Configuration;
 /// The text form of attributes, as Mesos flag <c>--attributes</c> takes it
 /// (Mesos src/common/attributes.cpp, Attributes::parse): <c>rack:r1;os:linux;level:10</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class AttributeText
+internal static class AttributeText
 {
     /// <summary>Describes the allowed attribute text, for error messages.</summary>
     public const string Allowed =

@@ -99,13 +99,13 @@ public sealed record ClusterOptions
     /// <summary>Master flags that the mock's server implements and fills in, such as
     /// <c>credentials</c>. The simulator only reports them.</summary>
     /// <value>Default none.</value>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public IReadOnlyList<KeyValuePair<string, string>> HostFlags { get; init; } = [];
+    [JsonInclude]
+    internal IReadOnlyList<KeyValuePair<string, string>> HostFlags { get; init; } = [];
 
     /// <summary>Whether the mock's server uses TLS; set by the server.</summary>
     /// <value>Default false.</value>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool HasTls { get; init; }
+    [JsonInclude]
+    internal bool HasTls { get; init; }
 
     /// <summary>Port of 127.0.0.1 at which the mock's server passes connections on to its
     /// ZooKeeper, so that the fault <c>zookeeper.away</c> can cut them.</summary>
@@ -240,8 +240,8 @@ public sealed record ClusterOptions
     /// <summary>The directory with the sandboxes of real tasks; the mock's server fills it
     /// in.</summary>
     /// <value>A full path. Default null: there is none.</value>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public string? WorkDirectory { get; init; }
+    [JsonInclude]
+    internal string? WorkDirectory { get; init; }
 
     /// <summary>Whether a task's <c>mesosmock.*</c> labels control the simulated lifecycle of the
     /// task and its executor.</summary>
@@ -370,8 +370,7 @@ public sealed record ClusterOptions
 }
 
 /// <summary>The options that may change while a cluster runs.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LiveOptions
+internal sealed record LiveOptions
 {
     /// <summary>How tasks run and end: <c>[emulation.task_state]</c>.</summary>
     public required TaskStateOptions TaskState { get; init; }

@@ -8,8 +8,7 @@ namespace MesosMock.Simulation.Configuration;
 /// <c>1h</c>, <c>7d</c>, <c>5s +- 2s</c>, <c>uniform(1s,9s)</c>, <c>exp(mean=10s)</c>,
 /// <c>lognormal(p50=2s,p99=30s)</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class DurationText
+internal static partial class DurationText
 {
     /// <summary>The longest duration that the parser accepts.</summary>
     public static readonly TimeSpan Max = TimeSpan.FromDays(3650);

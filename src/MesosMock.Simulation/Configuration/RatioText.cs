@@ -3,8 +3,7 @@ using System.Globalization;
 namespace MesosMock.Simulation.Configuration;
 
 /// <summary>The text form of shares: <c>0.3</c> or <c>30%</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RatioText
+internal static class RatioText
 {
     /// <summary>Parses a ratio such as <c>0.3</c> or <c>30%</c>.</summary>
     /// <param name="text">A number or a percentage.</param>

@@ -11,8 +11,7 @@ namespace MesosMock.Simulation.Configuration;
 /// (Mesos src/common/resources_utils.cpp, Resources::fromSimpleString):
 /// <c>cpus:16;mem:65536;ports:[31000-32000];cpus(web):4</c>.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ResourceText
+internal static class ResourceText
 {
     /// <summary>The allowed text form of resources, for error messages.</summary>
     public const string Allowed =

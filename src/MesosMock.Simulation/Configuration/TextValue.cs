@@ -3,8 +3,7 @@ namespace MesosMock.Simulation.Configuration;
 /// <summary>One item of the text form of resources or attributes.</summary>
 /// <param name="Name">For example <c>cpus</c>.</param>
 /// <param name="Kind">Which of the values below is filled.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TextValue(string Name, TextValueKind Kind)
+internal sealed record TextValue(string Name, TextValueKind Kind)
 {
     /// <summary>Role of a statically reserved resource, as in <c>cpus(web):4</c>.</summary>
     /// <value>Default <c>*</c>: unreserved. Always <c>*</c> for attributes.</value>
@@ -24,8 +23,7 @@ public sealed record TextValue(string Name, TextValueKind Kind)
 }
 
 /// <summary>Kind of a value in the text form of resources and attributes.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum TextValueKind
+internal enum TextValueKind
 {
     /// <summary>A resource or attribute whose value is a number, as in <c>cpus:16</c>.</summary>
     Scalar,

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>What is wrong with the certificate that masters and agents present.</summary>
-public enum CertificateFlaw
+internal enum CertificateFlaw
 {
     /// <summary>The certificate is valid.</summary>
     None,

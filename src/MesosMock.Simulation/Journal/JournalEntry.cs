@@ -11,8 +11,7 @@ namespace MesosMock.Simulation.Journal;
 /// exist anyway and to no protocol message, so that it is cheap to write and keeps nothing large
 /// alive.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct JournalEntry
+internal readonly record struct JournalEntry
 {
     /// <summary>The type of the journal's notes that report which master leads.</summary>
     public const string OfMaster = "master";
@@ -146,8 +145,7 @@ internal enum StreamChange
 }
 
 /// <summary>The kinds of journal entries.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum JournalKind
+internal enum JournalKind
 {
     /// <summary>A journal entry for a scheduler's call.</summary>
     Call,
@@ -196,8 +194,7 @@ public enum JournalKind
 /// <summary>The result of an action, from the note that follows it in the journal.</summary>
 /// <param name="Text">What the action did, or why it was refused.</param>
 /// <param name="IsRefusal">Whether the action was refused.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct ActionNote(string Text, bool IsRefusal)
+internal readonly record struct ActionNote(string Text, bool IsRefusal)
 {
     /// <summary>Reads an action's result from a note in the journal.</summary>
     /// <param name="action">The entry of the action.</param>
@@ -211,8 +208,7 @@ public readonly record struct ActionNote(string Text, bool IsRefusal)
 }
 
 /// <summary>Stores the journal.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IJournal
+internal interface IJournal
 {
     /// <summary>Stores an entry. Called while the simulator works, so it must be quick.</summary>
     /// <param name="entry">The next entry; numbers only grow.</param>

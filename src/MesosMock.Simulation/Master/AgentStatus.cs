@@ -1,8 +1,7 @@
-namespace MesosMock.Simulation.State;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>The status of an agent in the master.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum AgentStatus
+internal enum AgentStatus
 {
     /// <summary>The agent is registered and connected.</summary>
     Registered,
@@ -29,8 +28,7 @@ public enum AgentStatus
 }
 
 /// <summary>An agent's drain, from DRAIN_AGENT until it is reactivated or gone.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Drain
+internal sealed record Drain
 {
     /// <summary>When the drain was requested.</summary>
     public required Instant StartedAt { get; init; }

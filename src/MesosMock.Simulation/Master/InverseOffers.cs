@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class InverseOffers(Simulator simulator)
 {
-    private readonly Dictionary<(Framework, Agent), Time.Instant> _refusedUntil = [];
+    private readonly Dictionary<(Framework, Agent), Instant> _refusedUntil = [];
     private readonly Dictionary<Agent, List<InverseOfferStatus>> _answers = [];
     private readonly List<Agent> _unavailable = [];
 

@@ -1,11 +1,10 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Views;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>Made-up build information for the mock to report, since a real master always reports
 /// some.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MasterBuild
+internal static class MasterBuild
 {
     /// <summary>When the master was built, as text.</summary>
     public const string Date = "2024-03-01 10:00:00";

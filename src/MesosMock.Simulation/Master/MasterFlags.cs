@@ -1,14 +1,13 @@
 using System.Globalization;
 using MesosMock.Protocol;
 
-namespace MesosMock.Simulation.Views;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>
 /// The flags that a master with this configuration was started with, and the defaults of all
 /// others (src/master/flags.cpp). Flags without a value are left out.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MasterFlags
+internal static class MasterFlags
 {
     private static readonly (string Name, string? Value)[] Defaults =
     [
@@ -53,7 +52,6 @@ public static class MasterFlags
     /// <summary>All of the master's flags that have a value, by name.</summary>
     public static IReadOnlyDictionary<string, string> Of(ClusterOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var flags = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var (name, value) in Configured(options).Concat(Defaults))
         {

@@ -5,8 +5,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>How the master describes itself (src/master/master.cpp, Master::initialize).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class MasterInfos
+internal static class MasterInfos
 {
     /// <summary>Copies a MasterInfo with another address.</summary>
     /// <param name="info">The master.</param>
@@ -15,7 +14,6 @@ public static class MasterInfos
     /// <param name="port">The master's port.</param>
     public static MasterInfo At(MasterInfo info, string hostname, string ip, int port)
     {
-        ArgumentNullException.ThrowIfNull(info);
         return info with
         {
             Ip = PackedIp(ip),

@@ -9,7 +9,7 @@ internal sealed class Offer(
 {
     public long Number { get; } = ids.NewOfferNumber();
 
-    public required Time.Instant MadeAt { get; init; }
+    public required Instant MadeAt { get; init; }
 
     /// <summary>The offer's id is created on every read, because few of the many offers need it
     /// twice.</summary>
@@ -76,7 +76,7 @@ internal sealed class InverseOffer(long number, OfferId id, Framework framework,
 {
     public long Number => number;
 
-    public required Time.Instant MadeAt { get; init; }
+    public required Instant MadeAt { get; init; }
 
     public OfferId Id => id;
 

@@ -1,6 +1,6 @@
 using System.Collections.Immutable;
 
-namespace MesosMock.Simulation.Targets;
+namespace MesosMock.Simulation.Selectors;
 
 /// <summary>
 /// Selects some of the agents, tasks, offers, frameworks or streams: <c>agent(S2)</c>,
@@ -11,8 +11,7 @@ namespace MesosMock.Simulation.Targets;
 /// A selector of agents, frameworks or streams also selects the tasks and offers that belong to
 /// them.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Selector
+internal sealed class Selector
 {
     // Each is compared with every task. More names than anybody types are ids or names, not labels.
     private const int LabelsMax = 20;

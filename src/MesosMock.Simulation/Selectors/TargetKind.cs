@@ -1,8 +1,7 @@
-namespace MesosMock.Simulation.Targets;
+namespace MesosMock.Simulation.Selectors;
 
 /// <summary>The kind of target of a selector or an action.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum TargetKind
+internal enum TargetKind
 {
     /// <summary>An agent as the target of a selector or an action.</summary>
     Agent,

@@ -1,13 +1,12 @@
 using System.Globalization;
 
-namespace MesosMock.Simulation.Targets;
+namespace MesosMock.Simulation.Selectors;
 
 /// <summary>How many of the selected targets an action or fault affects: one, all, a count or a
 /// share.</summary>
 /// <param name="Count">The count; null for all or a share.</param>
 /// <param name="Percent">The share in percent, rounded up; null for all or a count.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TargetMode(int? Count, int? Percent)
+internal readonly record struct TargetMode(int? Count, int? Percent)
 {
     /// <summary>The allowed text forms of a target mode, for error messages.</summary>
     public const string Allowed = "one, all, a count such as 3, or a share such as 30%";

@@ -4,8 +4,7 @@ namespace MesosMock.Simulation.Transfer;
 
 /// <summary>What a console in another process receives: a snapshot of the cluster, and the new
 /// journal entries, calls and events.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ClusterSnapshot
+internal sealed record ClusterSnapshot
 {
     // The list of actions is the same object in each snapshot, so that it is sent once.
     private static readonly string[] KnownActions =
@@ -41,8 +40,7 @@ public sealed record ClusterSnapshot
 }
 
 /// <summary>The HTTP headers of a response with snapshots for a remote console.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class SnapshotHeaders
+internal static class SnapshotHeaders
 {
     /// <summary>The media type of the answer's body.</summary>
     public const string MediaType = "application/vnd.mesosmock.snapshots";
@@ -66,8 +64,7 @@ public static class SnapshotHeaders
 }
 
 /// <summary>The version of this program, which consoles compare with the mock's.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ProgramVersion
+internal static class ProgramVersion
 {
     /// <summary>The program's version number, without the commit it was built from.</summary>
     public static string Text { get; } = Read();

@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Transfer;
 
 /// <summary>Reads the snapshots of one <see cref="SnapshotWriter"/>, from the first on.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SnapshotReader
+internal sealed class SnapshotReader
 {
     private readonly ViewReader _reader = new();
 
@@ -21,7 +20,6 @@ public sealed class SnapshotReader
     /// <exception cref="FormatException">The bytes are not from such a writer.</exception>
     public int Read(ReadOnlySpan<byte> input, ICollection<ClusterSnapshot> snapshots)
     {
-        ArgumentNullException.ThrowIfNull(snapshots);
         var position = 0;
         while (input.Length - position >= TransferRecord.HeadSize)
         {

@@ -5,8 +5,7 @@ namespace MesosMock.Simulation.Transfer;
 /// those are only sent once: a snapshot costs what changed since the last one. Only the last
 /// snapshot is kept alive, until the next.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class SnapshotWriter
+internal sealed class SnapshotWriter
 {
     /// <summary>The version of the snapshot format; other versions cannot be read at all.</summary>
     public const int Format = 1;
@@ -37,7 +36,6 @@ public sealed class SnapshotWriter
     /// <returns>The pieces, each valid until the next is requested. All must be taken.</returns>
     public IEnumerable<ReadOnlyMemory<byte>> Write(ClusterSnapshot snapshot)
     {
-        ArgumentNullException.ThrowIfNull(snapshot);
         var viewsInTraffic = snapshot.Traffic.Select(record => record.Message)
             .OfType<TrafficMessage.Snapshot>()
             .Select(message => message.Cluster);

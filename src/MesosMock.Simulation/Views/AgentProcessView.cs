@@ -7,8 +7,7 @@ namespace MesosMock.Simulation.Views;
 /// A snapshot of what an agent knows itself (src/slave/slave.hpp: Slave, Framework, Executor). The
 /// master may know less, as during a partition. Immutable.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AgentProcessView
+internal sealed class AgentProcessView
 {
     private readonly AgentTaskView[] _tasks;
     private readonly AgentExecutorView[] _executors;
@@ -131,8 +130,7 @@ public sealed class AgentProcessView
 /// <summary>A framework as an agent knows it.</summary>
 /// <param name="Id">The framework's id.</param>
 /// <param name="Executors">The framework's executors, including those that ended.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record AgentFrameworkView(
+internal sealed record AgentFrameworkView(
     FrameworkId Id, IReadOnlyList<AgentExecutorView> Executors)
 {
     /// <summary>The FrameworkInfo that the framework subscribed with.</summary>
@@ -145,8 +143,7 @@ public sealed record AgentFrameworkView(
 /// <summary>
 /// An executor as its agent knows it. A command task has one of its own.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AgentExecutorView
+internal sealed class AgentExecutorView
 {
     private readonly bool _isAlive;
 
@@ -231,8 +228,7 @@ public sealed class AgentExecutorView
 }
 
 /// <summary>A task as its agent knows it.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class AgentTaskView
+internal sealed class AgentTaskView
 {
     private readonly TaskStatusInfo? _lastStatus;
 

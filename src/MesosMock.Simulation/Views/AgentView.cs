@@ -6,8 +6,7 @@ namespace MesosMock.Simulation.Views;
 /// A snapshot of one agent and everything on it. Immutable. Snapshots of the cluster share the same
 /// object as long as nothing of it changes.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class AgentView : HolderView
+internal sealed partial class AgentView : HolderView
 {
     // The most agents whose unknown tasks a snapshot lists. A master failover makes all tasks
     // unknown at once, far more than a screen can show.
@@ -145,7 +144,6 @@ public sealed partial class AgentView : HolderView
     public bool IsPartitioned { get; }
 
     /// <summary>The old, released name of <see cref="IsPartitioned"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public bool IsCutOff => IsPartitioned;
 
     /// <summary>Whether a user withholds the agent from offers; Mesos has no such state.</summary>

@@ -12,8 +12,7 @@ namespace MesosMock.Simulation.Views;
 /// created on first use, outside the loop's turn, and then kept by the snapshot that they belong
 /// to.
 /// </remarks>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class ClusterView
+internal sealed partial class ClusterView
 {
     private readonly int _agentsEver;
     private readonly int _forgottenUnreachable;
@@ -388,7 +387,6 @@ public sealed partial class ClusterView
     /// </remarks>
     public bool IsLong(FrameworkWait wait)
     {
-        ArgumentNullException.ThrowIfNull(wait);
         return Now - wait.Since > FrameworkWait.UsualFor(wait.Kind) * Clock.Speed;
     }
 
@@ -440,8 +438,7 @@ public sealed partial class ClusterView
 /// Gives a console access to a running cluster. No call blocks. Answers come on any thread, and
 /// none comes after the simulator has failed.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IClusterConsole
+internal interface IClusterConsole
 {
     /// <summary>Takes a snapshot of the cluster.</summary>
     /// <param name="take">Receives the snapshot.</param>
@@ -459,7 +456,6 @@ public interface IClusterConsole
     /// tasks run on</c>; null if the effect is uncertain, or if the line would be refused.</param>
     void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take)
     {
-        ArgumentNullException.ThrowIfNull(take);
         var allUncertain = new string?[lines.Count];
         take(allUncertain);
     }
@@ -472,8 +468,7 @@ public interface IClusterConsole
 }
 
 /// <summary>Gives readers access to the journal of the cluster.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IClusterJournal
+internal interface IClusterJournal
 {
     /// <summary>The number of the newest journal entry; 0 before the first.</summary>
     long Last { get; }
@@ -496,8 +491,7 @@ public interface IClusterJournal
 }
 
 /// <summary>Gives readers access to the calls and events on the wire.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public interface IClusterTraffic
+internal interface IClusterTraffic
 {
     /// <summary>Starts to capture calls and events; before that none is kept. If there are very
     /// many in a second, some are only counted.</summary>

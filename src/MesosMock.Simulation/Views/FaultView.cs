@@ -4,8 +4,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>A snapshot of a fault rule. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class FaultView
+internal sealed partial class FaultView
 {
     private readonly ImmutableHashSet<(FrameworkId Framework, int Replica)> _replicas;
     private readonly ImmutableHashSet<(FrameworkId Framework, string Name)> _successors;
@@ -30,7 +29,7 @@ public sealed partial class FaultView
     }
 
     /// <inheritdoc cref="MasterFailover.LeadsAt"/>
-    internal Time.Instant? LeadsAt { get; }
+    internal Instant? LeadsAt { get; }
 
     /// <summary>Whether the rule was armed or fired, and no longer acts.</summary>
     internal bool HasRunOut { get; }
@@ -83,7 +82,7 @@ public sealed partial class FaultView
     public long Fired { get; }
 
     /// <summary>When the fault rule heals by itself; null for never.</summary>
-    public Time.Instant? HealsAt { get; }
+    public Instant? HealsAt { get; }
 
     /// <summary>The fault's own parameters as text.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Parameters { get; }

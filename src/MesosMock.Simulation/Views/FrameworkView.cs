@@ -7,8 +7,7 @@ namespace MesosMock.Simulation.Views;
 /// A snapshot of one framework and everything it has. Immutable. Snapshots of the cluster share the
 /// same object as long as nothing of it changes. Its lists have a defined order, oldest first.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class FrameworkView : HolderView
+internal sealed partial class FrameworkView : HolderView
 {
     internal FrameworkView(Framework framework)
     {
@@ -125,5 +124,4 @@ public sealed partial class FrameworkView : HolderView
 /// <summary>One role of one framework.</summary>
 /// <param name="Role">The role.</param>
 /// <param name="IsSuppressed">Whether the framework suppresses offers for it.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FrameworkRoleView(string Role, bool IsSuppressed);
+internal sealed record FrameworkRoleView(string Role, bool IsSuppressed);

@@ -101,8 +101,7 @@ internal sealed class FrameworkWaits
 /// <param name="FrameworkName">The framework's name.</param>
 /// <param name="Since">When the wait began. For a status: when it was first sent, not counting the
 /// time in which the framework or the agent was disconnected.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FrameworkWait(
+internal sealed record FrameworkWait(
     WaitKind Kind, FrameworkId FrameworkId, string FrameworkName, Instant Since)
 {
     /// <summary>The most overdue framework calls that a snapshot lists; it keeps those awaited
@@ -175,8 +174,7 @@ public sealed record FrameworkWait(
 }
 
 /// <summary>What the cluster waits for: the calls that would end the wait.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum WaitKind
+internal enum WaitKind
 {
     /// <summary>The cluster waits for the ACKNOWLEDGE of a task's update.</summary>
     Acknowledge,
@@ -197,8 +195,7 @@ public enum WaitKind
 
 /// <summary>Describes what the cluster awaits from a framework, and what the framework has to
 /// do.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class WaitWords
+internal static class WaitWords
 {
     /// <summary>Describes what is waiting for a framework's call, and for how long.</summary>
     /// <param name="wait">The wait.</param>
@@ -206,7 +203,6 @@ public static class WaitWords
     /// <returns>For example <c>web-1 waits for ACKNOWLEDGE of TASK_STARTING (12 s)</c>.</returns>
     public static string Tell(FrameworkWait wait, Instant now)
     {
-        ArgumentNullException.ThrowIfNull(wait);
         return $"{Describe(wait)} ({SpanText.Rough(now - wait.Since)})";
     }
 
@@ -216,7 +212,6 @@ public static class WaitWords
     /// <returns>A sentence.</returns>
     public static string Advise(FrameworkWait wait, Instant now)
     {
-        ArgumentNullException.ThrowIfNull(wait);
         return wait.Kind switch
         {
             _ when wait.IsAnswerRefused =>

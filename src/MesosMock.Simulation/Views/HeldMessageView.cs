@@ -10,8 +10,7 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Rule">The number of the rule that holds the message; 0 at a breakpoint.</param>
 /// <param name="Since">When the message was first held.</param>
 /// <param name="Message">The original message.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HeldMessageView(
+internal sealed record HeldMessageView(
     int Number,
     FrameworkId FrameworkId,
     string FrameworkName,

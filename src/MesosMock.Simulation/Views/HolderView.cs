@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Views;
 
 /// <summary>What agents and frameworks have: tasks, executors, operations and offers.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class HolderView
+internal abstract class HolderView
 {
     private protected HolderView()
     {

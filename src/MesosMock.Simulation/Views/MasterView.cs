@@ -7,8 +7,7 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Info">Id, address, hostname, port, version and capabilities.</param>
 /// <param name="StartedAt">When the master started.</param>
 /// <param name="ElectedAt">When the master became the leader.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MasterView(MasterInfo Info, Instant StartedAt, Instant ElectedAt)
+internal sealed record MasterView(MasterInfo Info, Instant StartedAt, Instant ElectedAt)
 {
     /// <summary>All masters, by their numbers.</summary>
     public IReadOnlyList<MasterStatus> All { get; init; } = [];
@@ -22,13 +21,11 @@ public sealed record MasterView(MasterInfo Info, Instant StartedAt, Instant Elec
 /// none.</param>
 /// <param name="Place">The master's position in the election, from 0; null if it is not a
 /// candidate.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record MasterStatus(
+internal sealed record MasterStatus(
     int Number, MasterInfo Info, MasterState State, int? Leader, int? Place);
 
 /// <summary>The state of a master.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum MasterState
+internal enum MasterState
 {
     /// <summary>The master leads.</summary>
     Leading,

@@ -4,8 +4,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>An outstanding offer. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class OfferView
+internal sealed partial class OfferView
 {
     private readonly AgentInfo _agent;
     private readonly Url _url;
@@ -72,8 +71,7 @@ public sealed partial class OfferView
 
 /// <summary>An outstanding inverse offer: a request that a framework vacate an agent.
 /// Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class InverseOfferView
+internal sealed partial class InverseOfferView
 {
     internal InverseOfferView(InverseOffer offer)
     {

@@ -3,8 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>An operation on resources that the master tracks. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class OperationView
+internal sealed partial class OperationView
 {
     internal OperationView(ClusterOperation operation)
     {

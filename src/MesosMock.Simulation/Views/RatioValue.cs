@@ -3,8 +3,7 @@ using System.Globalization;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>The value of a setting; its text form is the one used in actions.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record RatioValue
+internal abstract record RatioValue
 {
     private RatioValue()
     {
@@ -50,15 +49,13 @@ public abstract record RatioValue
 /// <c>emulation.task_state.ratio_task_failed</c>.</param>
 /// <param name="Value">The value.</param>
 /// <param name="Default">The value if the file does not have the key.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record SavedRatio(string Key, RatioValue Value, RatioValue Default);
+internal sealed record SavedRatio(string Key, RatioValue Value, RatioValue Default);
 
 /// <summary>A temporary setting.</summary>
 /// <param name="Name">The setting's name in actions, such as <c>task_failed</c>.</param>
 /// <param name="Lasting">The permanent value that the setting returns to.</param>
 /// <param name="Until">When the setting returns to its permanent value.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TemporaryRatio(string Name, RatioValue Lasting, Instant Until);
+internal readonly record struct TemporaryRatio(string Name, RatioValue Lasting, Instant Until);
 
 /// <summary>How often a ratio of tasks hits the running services; each null if it does not.
 /// </summary>

@@ -4,8 +4,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>Resources of an agent, a task, an offer and so on. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ResourcesView
+internal sealed class ResourcesView
 {
     internal static readonly ResourcesView Empty = new(ResourceSet.Empty);
 

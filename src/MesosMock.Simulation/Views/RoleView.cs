@@ -5,8 +5,7 @@ using MesosMock.Protocol.V1.Quota;
 namespace MesosMock.Simulation.Views;
 
 /// <summary>A snapshot of one role. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RoleView
+internal sealed record RoleView
 {
     /// <summary>The role's name; <c>a/b</c> is below <c>a</c>.</summary>
     public required string Name { get; init; }
@@ -42,8 +41,7 @@ public sealed record RoleView
 /// <summary>Resources that are allocated to a role.</summary>
 /// <param name="Role">The role.</param>
 /// <param name="Resources">The resources, not empty.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RoleResourcesView(string Role, ResourcesView Resources);
+internal sealed record RoleResourcesView(string Role, ResourcesView Resources);
 
 /// <summary>
 /// Collects the roles of a cluster (src/master/master.cpp, Master::knownRoles): those that are

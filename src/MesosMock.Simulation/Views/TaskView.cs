@@ -7,8 +7,7 @@ namespace MesosMock.Simulation.Views;
 /// A snapshot of one task as the master knows it. Immutable. Snapshots of the cluster share the
 /// same object as long as the task does not change.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class TaskView
+internal sealed partial class TaskView
 {
     private readonly double[]? _firstTimes;
     private readonly IReadOnlyList<ReportedState> _earlier;
@@ -147,8 +146,7 @@ internal sealed record ReportedState(TaskStatusInfo Status, Instant Time)
 }
 
 /// <summary>A custom or default executor that the master lists. Immutable.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed partial class ExecutorView
+internal sealed partial class ExecutorView
 {
     internal ExecutorView(Executor executor)
     {

@@ -12,8 +12,7 @@ namespace MesosMock.Simulation.Views;
 /// One call or event on the wire. It refers to the message, which is immutable, and is only
 /// described when a reader asks for it.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record TrafficRecord
+internal sealed record TrafficRecord
 {
     /// <summary>The number of the captured call or event, from 1. A call is numbered at its reply,
     /// after the events it caused.</summary>
@@ -100,8 +99,7 @@ public sealed record TrafficRecord
 /// <param name="Calls">Messages that clients sent.</param>
 /// <param name="Acknowledgements">The calls that acknowledge an update.</param>
 /// <param name="Events">Messages that the master sent.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public readonly record struct TrafficTotals(long Calls, long Acknowledgements, long Events)
+internal readonly record struct TrafficTotals(long Calls, long Acknowledgements, long Events)
 {
     /// <summary>The total number of calls and events.</summary>
     public long Messages => Calls + Events;
@@ -114,8 +112,7 @@ public readonly record struct TrafficTotals(long Calls, long Acknowledgements, l
 }
 
 /// <summary>A captured call or event of any type: a closed set of cases.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class TrafficMessage
+internal abstract class TrafficMessage
 {
     private TrafficMessage()
     {

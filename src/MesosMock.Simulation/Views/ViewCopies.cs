@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Views;
 // at the end of its constructor here. Each constructor does both directions: with a source it
 // writes that snapshot, and with null it reads one.
 
-public sealed partial class ClusterView
+internal sealed partial class ClusterView
 {
     internal ClusterView(ViewCodec codec, ClusterView? source)
     {
@@ -85,7 +85,7 @@ public sealed partial class ClusterView
         codec.NumberOrNull(source?.Configured));
 }
 
-public sealed partial class FrameworkView
+internal sealed partial class FrameworkView
 {
     internal FrameworkView(ViewCodec codec, FrameworkView? source)
     {
@@ -116,7 +116,7 @@ public sealed partial class FrameworkView
     }
 }
 
-public sealed partial class AgentView
+internal sealed partial class AgentView
 {
     internal AgentView(ViewCodec codec, AgentView? source)
     {
@@ -154,7 +154,7 @@ public sealed partial class AgentView
     }
 }
 
-public sealed partial class TaskView
+internal sealed partial class TaskView
 {
     internal TaskView(ViewCodec codec, TaskView? source)
     {
@@ -185,7 +185,7 @@ public sealed partial class TaskView
         codec.Flag(process?.IsPaused));
 }
 
-public sealed partial class OfferView
+internal sealed partial class OfferView
 {
     internal OfferView(ViewCodec codec, OfferView? source)
     {
@@ -202,7 +202,7 @@ public sealed partial class OfferView
     }
 }
 
-public sealed partial class InverseOfferView
+internal sealed partial class InverseOfferView
 {
     internal InverseOfferView(ViewCodec codec, InverseOfferView? source)
     {
@@ -211,7 +211,7 @@ public sealed partial class InverseOfferView
     }
 }
 
-public sealed partial class ExecutorView
+internal sealed partial class ExecutorView
 {
     internal ExecutorView(ViewCodec codec, ExecutorView? source)
     {
@@ -223,7 +223,7 @@ public sealed partial class ExecutorView
     }
 }
 
-public sealed partial class OperationView
+internal sealed partial class OperationView
 {
     internal OperationView(ViewCodec codec, OperationView? source)
     {
@@ -237,7 +237,7 @@ public sealed partial class OperationView
     }
 }
 
-public sealed partial class FaultView
+internal sealed partial class FaultView
 {
     internal FaultView(ViewCodec codec, FaultView? source)
     {

@@ -9,8 +9,7 @@ namespace MesosMock.Simulation.Views;
 /// What the ACLs let one reader see (src/common/http.hpp, ObjectApprovers). Immutable. A list is
 /// passed on unchanged if no ACL restricts its kind of item.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class ViewRights
+internal sealed class ViewRights
 {
     // Operator events do not say whose task they are about. If there are ACLs, this table keeps the
     // task's users for as long as the event lives.
@@ -43,8 +42,6 @@ public sealed class ViewRights
     /// <summary>Whether the ACLs let the reader see an executor of a framework.</summary>
     public bool Sees(ExecutorView executor, FrameworkView framework)
     {
-        ArgumentNullException.ThrowIfNull(executor);
-        ArgumentNullException.ThrowIfNull(framework);
         return Allows(AclAction.ViewExecutors, executor.Info.Command?.User ?? framework.Info.User);
     }
 
@@ -73,7 +70,6 @@ public sealed class ViewRights
     /// <returns>The same event, a filtered copy, or null if the event is hidden.</returns>
     public Event? Filter(Event message)
     {
-        ArgumentNullException.ThrowIfNull(message);
         if (_authorizer is null)
         {
             return message;

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using MesosMock.Server.Processes;
 
 namespace MesosMock.CommandLine;
 

@@ -1,7 +1,5 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using MesosMock.Server.Common;
-using MesosMock.Server.Processes;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;

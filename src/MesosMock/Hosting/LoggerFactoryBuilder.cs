@@ -1,5 +1,4 @@
 using System.Globalization;
-using MesosMock.Server.Common;
 using Microsoft.Extensions.Logging;
 using Serilog;
 using Serilog.Core;

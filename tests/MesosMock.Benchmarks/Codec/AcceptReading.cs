@@ -46,10 +46,10 @@ public class AcceptReading
     }
 
     [Benchmark]
-    public Call Json() => Read(_json, WireFormat.Json);
+    public object Json() => Read(_json, WireFormat.Json);
 
     [Benchmark]
-    public Call Protobuf() => Read(_protobuf, WireFormat.Protobuf);
+    public object Protobuf() => Read(_protobuf, WireFormat.Protobuf);
 
     private static Call Read(byte[] body, WireFormat format) =>
         WireCodec.TryRead<Call>(body, format, out var call, out var error)

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using MesosMock.Simulation.Waiting;
 using MesosMock.Simulation.Waits;
 
 namespace MesosMock.Benchmarks.Simulator;

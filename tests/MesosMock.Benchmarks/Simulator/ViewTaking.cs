@@ -24,7 +24,7 @@ public class ViewTaking
     }
 
     [Benchmark(Description = "view after one launch")]
-    public ClusterView After_one_change()
+    public object After_one_change()
     {
         _cluster.Launch(1);
         return _cluster.TakeView();

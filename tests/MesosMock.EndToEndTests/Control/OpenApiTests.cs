@@ -2,8 +2,8 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using MesosMock.Simulation.Journal;
-using MesosMock.Simulation.State;
-using MesosMock.Simulation.Targets;
+using MesosMock.Simulation.Master;
+using MesosMock.Simulation.Selectors;
 
 namespace MesosMock.EndToEndTests.Control;
 

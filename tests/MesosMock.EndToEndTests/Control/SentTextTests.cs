@@ -1,7 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using MesosMock.Scenarios.Export;
-using MesosMock.Simulation.Common;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;

@@ -1,4 +1,3 @@
-
 namespace MesosMock.EndToEndTests.Production;
 
 /// <summary>Tests the files in which a mock keeps its certificate authority.</summary>

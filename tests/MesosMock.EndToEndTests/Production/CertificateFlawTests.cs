@@ -17,7 +17,7 @@ public sealed class CertificateFlawTests
     [InlineData(CertificateFlaw.WrongName, false, "name")]
     [InlineData(CertificateFlaw.UnknownAuthority, false, "PartialChain")]
     [InlineData(CertificateFlaw.Expired, true, "NotTimeValid, PartialChain")]
-    public async Task A_certificate_fault_affects_only_new_connections_while_it_lasts(
+    internal async Task A_certificate_fault_affects_only_new_connections_while_it_lasts(
         CertificateFlaw flaw, bool isUsers, string expected)
     {
         var users = CertificateAuthority.Create();

@@ -307,7 +307,7 @@ public sealed class SeveralMastersTests : IAsyncLifetime
         await _mock.DisposeAsync();
         await StartAsync(AuthenticationTests.Everywhere);
         var url = new Uri($"http://127.0.0.1:{Ports[1]}/api/v1");
-        using var http = new MesosMock.Demo.ClientAccess { Credential = "bob:blue" }
+        using var http = new MesosMock.Testing.ClientAccess { Credential = "bob:blue" }
             .CreateClient(url);
         using var call =
             new StringContent(GetVersion, new MediaTypeHeaderValue("application/json"));

@@ -60,7 +60,7 @@ public sealed class ExecutorApiTests
     [LinuxTheory(Linux.Processes)]
     [InlineData(WireFormat.Json)]
     [InlineData(WireFormat.Protobuf)]
-    public async Task An_executor_gets_its_task_and_exchanges_messages_with_its_scheduler(
+    internal async Task An_executor_gets_its_task_and_exchanges_messages_with_its_scheduler(
         WireFormat format)
     {
         await using var scheduler = await LaunchAsync();

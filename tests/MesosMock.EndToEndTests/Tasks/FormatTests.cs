@@ -52,7 +52,7 @@ public sealed class FormatTests
     [InlineData(WireFormat.Protobuf, WireFormat.Json)]
     [InlineData(WireFormat.Json, WireFormat.Protobuf)]
     [InlineData(WireFormat.Json, WireFormat.Json)]
-    public async Task A_task_runs_with_any_mix_of_JSON_and_protobuf(
+    internal async Task A_task_runs_with_any_mix_of_JSON_and_protobuf(
         WireFormat calls, WireFormat events)
     {
         await using var own = await OwnMaster.StartInRealTimeAsync(OwnMaster.WithShortLives);

@@ -1,5 +1,4 @@
 using System.Text;
-using MesosMock.Simulation.Waits;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 

@@ -82,7 +82,8 @@ public sealed partial class FactsTests
     private static IEnumerable<string> FactsByReflection() =>
         typeof(FactsTests).Assembly.GetTypes()
             .SelectMany(type => type
-                .GetMembers(BindingFlags.Public | BindingFlags.Instance | BindingFlags.Static)
+                .GetMembers(BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.Instance
+                    | BindingFlags.Static)
                 .Prepend(type))
             .SelectMany(member => member.GetCustomAttributesData())
             .Where(attribute => attribute.AttributeType == typeof(TraitAttribute)

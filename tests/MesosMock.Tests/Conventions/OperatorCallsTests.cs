@@ -8,17 +8,15 @@ public sealed class OperatorCallsTests
 {
     /// <summary>SUBSCRIBE opens a stream and never reaches the table of handlers; the calls that
     /// read the state are answered from snapshots.</summary>
-    public static TheoryData<CallType> HandledTypes =>
-    [
-        .. Enum.GetValues<CallType>().Where(type => type is not (
+    public static TheoryData HandledTypes => new TheoryData<CallType>(
+        Enum.GetValues<CallType>().Where(type => type is not (
             CallType.Unknown or CallType.Subscribe or CallType.GetState or CallType.GetAgents
             or CallType.GetFrameworks or CallType.GetTasks or CallType.GetExecutors
-            or CallType.GetOperations or CallType.GetRoles or CallType.GetMaster)),
-    ];
+            or CallType.GetOperations or CallType.GetRoles or CallType.GetMaster)));
 
     [Theory]
     [MemberData(nameof(HandledTypes))]
-    public void Every_operator_call_type_is_implemented(CallType type)
+    internal void Every_operator_call_type_is_implemented(CallType type)
     {
         var cluster = new Cluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
 

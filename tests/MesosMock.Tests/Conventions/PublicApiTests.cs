@@ -9,22 +9,22 @@ namespace MesosMock.Tests.Conventions;
 public sealed class PublicApiTests
 {
     private static readonly string[] WithoutPublicTypes =
-        ["mesosmock", "MesosMock.Configuration", "MesosMock.Console", "MesosMock.Scenarios"];
+    [
+        "mesosmock", "MesosMock.Configuration", "MesosMock.Console", "MesosMock.Demo",
+        "MesosMock.Protocol", "MesosMock.Scenarios", "MesosMock.Server",
+    ];
 
     [Theory]
-    [InlineData("MesosMock.Client", "MesosMock")]
+    [InlineData("MesosMock.Client", "MesosMock.Testing")]
     [InlineData("MesosMock.Simulation", "MesosMock.Simulation.Configuration")]
-    [InlineData("MesosMock.Testing", "MesosMock")]
-    public void The_documented_API_of_an_assembly_matches_its_golden_file(
+    [InlineData("MesosMock.Testing", "MesosMock.Testing")]
+    public void The_public_API_of_an_assembly_matches_its_golden_file(
         string name, string documented)
     {
         var assembly = Assembly.Load(name);
-        var types = assembly.GetExportedTypes().Where(type => !type.IsNested
-            && type.Namespace?.StartsWith(documented, StringComparison.Ordinal) == true);
 
         var api = assembly.GeneratePublicApi(new()
         {
-            IncludeTypes = [.. types],
             IncludeAssemblyAttributes = false,
             TreatRecordsAsClasses = false,
 
@@ -32,6 +32,7 @@ public sealed class PublicApiTests
             ExcludeAttributes = [typeof(AsyncIteratorStateMachineAttribute).FullName!],
         });
 
+        Assert.All(assembly.GetExportedTypes(), type => Assert.Equal(documented, type.Namespace));
         Golden.Verify($"Api/{name}.txt", api.ReplaceLineEndings("\n") + "\n");
     }
 

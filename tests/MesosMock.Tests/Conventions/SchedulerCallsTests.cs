@@ -8,15 +8,13 @@ public sealed class SchedulerCallsTests
 {
     private const string Stream = "stream";
 
-    public static TheoryData<CallType> HandledTypes =>
-    [
-        .. Enum.GetValues<CallType>()
-            .Where(type => type is not (CallType.Unknown or CallType.Subscribe)),
-    ];
+    public static TheoryData HandledTypes => new TheoryData<CallType>(
+        Enum.GetValues<CallType>()
+            .Where(type => type is not (CallType.Unknown or CallType.Subscribe)));
 
     [Theory]
     [MemberData(nameof(HandledTypes))]
-    public void Every_scheduler_call_type_is_implemented(CallType type)
+    internal void Every_scheduler_call_type_is_implemented(CallType type)
     {
         var (cluster, id) = Subscribed();
 

@@ -27,6 +27,9 @@ internal sealed partial record SourceFile(string Path, IReadOnlyList<string> Lin
     /// <summary>The types that other files can see, each once.</summary>
     public IReadOnlyList<string> Types => [.. Captured(TypeLine()).Distinct()];
 
+    public bool HasPublicType =>
+        Lines.Any(line => line.StartsWith("public ", StringComparison.Ordinal));
+
     /// <summary>Lines with their numbers, without those that are nothing but a comment.</summary>
     public IEnumerable<(int Number, string Text)> Code => Lines
         .Select((text, index) => (index + 1, text))

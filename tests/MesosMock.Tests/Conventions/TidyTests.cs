@@ -23,13 +23,6 @@ public sealed partial class TidyTests
         "src/MesosMock.Simulation/WireNames.cs", "src/MesosMock.Server/Common/WireText.cs",
     ];
 
-    private static readonly HashSet<string> PublicTypes =
-    [
-        .. from project in (string[])["Client", "Demo", "Protocol", "Server", "Simulation"]
-           from type in System.Reflection.Assembly.Load($"MesosMock.{project}").GetExportedTypes()
-           select $"{type.Namespace}.{type.Name.Split('`')[0]}",
-    ];
-
     [Fact]
     public void No_source_line_is_longer_than_a_hundred_columns() => Refuse(
         file => file.Lines.Index()
@@ -128,14 +121,14 @@ public sealed partial class TidyTests
             ? Matching(file.Code, file, AmbientSource())
             : []);
 
-    /// <summary>A namespace made of the full folder path is the older form. A public type keeps its
-    /// namespace, wherever its file lies.</summary>
+    /// <summary>Users import one namespace for the test library, and so for the public types of the
+    /// client, too.</summary>
     [Fact]
     public void A_namespace_consists_of_the_project_name_and_the_top_level_folder() => Refuse(
         file => file.Namespace is not { } declared
             || declared == file.ExpectedNamespace
-            || declared == file.NamespaceOfPath
-            || file.Types.Any(type => PublicTypes.Contains($"{declared}.{type}"))
+            || (file.IsTest && declared == file.NamespaceOfPath)
+            || (declared == "MesosMock.Testing" && file.HasPublicType)
             ? []
             : [$"{file.Path}: {declared}, not {file.ExpectedNamespace}"]);
 

@@ -1,4 +1,5 @@
 using System.Text;
+using MesosMock.Testing;
 
 namespace MesosMock.Tests.Demo;
 

@@ -33,7 +33,7 @@ public sealed class TaskSortTests
     [InlineData("agent-dies", TaskState.Unreachable, "weak")]
     [InlineData("agent-drained", TaskState.Killed, "lost")]
     [InlineData("away-agent-new-id", TaskState.Unknown, "lost")]
-    public async Task A_grade_check_injects_its_failure_into_a_task_of_each_app(
+    internal async Task A_grade_check_injects_its_failure_into_a_task_of_each_app(
         string id, TaskState state, string expected)
     {
         var plan = Only(id).As(FrameworkKind.Service);

@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Waits;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Judging;

@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Waits;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 using static MesosMock.Tests.Judging.AgreementTests;

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Waits;
-
 namespace MesosMock.Tests.Judging;
 
 /// <summary>Launches and kills that look like a rolling upgrade, each beside one that is.</summary>

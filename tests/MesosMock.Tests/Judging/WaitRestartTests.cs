@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1.Master;
-using MesosMock.Simulation.Waits;
 
 namespace MesosMock.Tests.Judging;
 

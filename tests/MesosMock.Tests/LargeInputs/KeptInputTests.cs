@@ -139,7 +139,7 @@ public sealed class KeptInputTests : IDisposable
     [InlineData(CallType.Accept)]
     [InlineData(CallType.Shutdown)]
     [InlineData(CallType.ReconcileOperations)]
-    public void Calls_with_long_ids_are_not_all_kept(CallType type)
+    internal void Calls_with_long_ids_are_not_all_kept(CallType type)
     {
         for (var i = 0; i < Count; i++)
         {

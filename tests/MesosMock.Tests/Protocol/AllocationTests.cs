@@ -32,7 +32,7 @@ public sealed class AllocationTests
     [Theory]
     [InlineData(WireFormat.Json)]
     [InlineData(WireFormat.Protobuf)]
-    public void Serializing_an_UPDATE_event_allocates_no_memory(WireFormat format)
+    internal void Serializing_an_UPDATE_event_allocates_no_memory(WireFormat format)
     {
         var buffer = new ArrayBufferWriter<byte>(64 * 1024);
 
@@ -42,7 +42,7 @@ public sealed class AllocationTests
     [Theory]
     [InlineData(WireFormat.Json)]
     [InlineData(WireFormat.Protobuf)]
-    public void Writing_an_UPDATE_event_as_RecordIO_allocates_no_memory(WireFormat format)
+    internal void Writing_an_UPDATE_event_as_RecordIO_allocates_no_memory(WireFormat format)
     {
         var buffer = new ArrayBufferWriter<byte>(64 * 1024);
 

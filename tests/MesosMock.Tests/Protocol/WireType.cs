@@ -19,20 +19,20 @@ public abstract class WireType
     public string Package =>
         string.Join('.', Name.Split('.').TakeWhile(part => char.IsLower(part[0])));
 
-    public abstract byte[] Write(object message, WireFormat format);
+    internal abstract byte[] Write(object message, WireFormat format);
 
-    public abstract (object? Message, WireError Error) Read(
+    internal abstract (object? Message, WireError Error) Read(
         ReadOnlySpan<byte> body, WireFormat format);
 
     /// <summary>Parses JSON with the strict parser only; null if that rejects it.</summary>
     public abstract object? ReadStrictly(ReadOnlySpan<byte> body);
 
     /// <summary>Parses JSON with the lenient parser only.</summary>
-    public abstract (object? Message, WireError Error) ReadLeniently(ReadOnlySpan<byte> body);
+    internal abstract (object? Message, WireError Error) ReadLeniently(ReadOnlySpan<byte> body);
 
     public object MustRead(string json) => MustRead(Encoding.UTF8.GetBytes(json), WireFormat.Json);
 
-    public object MustRead(ReadOnlySpan<byte> body, WireFormat format)
+    internal object MustRead(ReadOnlySpan<byte> body, WireFormat format)
     {
         var (message, error) = Read(body, format);
         Assert.True(message is not null, $"{Name}: {error}");
@@ -42,7 +42,7 @@ public abstract class WireType
     /// <inheritdoc/>
     public override string ToString() => Name;
 
-    public static WireType Of<T>()
+    internal static WireType Of<T>()
         where T : IWireMessage<T> => new WireTypeOf<T>();
 
     private static List<WireType> FindAll() =>
@@ -63,14 +63,14 @@ public abstract class WireType
     {
         internal override MessageDescriptor Descriptor => T.Descriptor;
 
-        public override byte[] Write(object message, WireFormat format)
+        internal override byte[] Write(object message, WireFormat format)
         {
             var buffer = new ArrayBufferWriter<byte>();
             WireCodec.Write((T)message, format, buffer);
             return buffer.WrittenSpan.ToArray();
         }
 
-        public override (object? Message, WireError Error) Read(
+        internal override (object? Message, WireError Error) Read(
             ReadOnlySpan<byte> body, WireFormat format) =>
             WireCodec.TryRead<T>(body, format, out var message, out var error)
                 ? (message, error)
@@ -79,7 +79,7 @@ public abstract class WireType
         public override object? ReadStrictly(ReadOnlySpan<byte> body) =>
             WireCodec.TryReadStrictly<T>(body, out var message) ? message : null;
 
-        public override (object? Message, WireError Error) ReadLeniently(
+        internal override (object? Message, WireError Error) ReadLeniently(
             ReadOnlySpan<byte> body) =>
             LenientReader.TryRead<T>(body, out var message, out var error)
                 ? (message, error)

@@ -11,7 +11,8 @@ public sealed class FileCallsTests
     [Trait("Fact", "O-038")]
     [InlineData(CallType.ListFiles)]
     [InlineData(CallType.ReadFile)]
-    public void LIST_FILES_and_READ_FILE_of_a_missing_path_get_404_with_an_empty_body(CallType type)
+    internal void LIST_FILES_and_READ_FILE_of_a_missing_path_get_404_with_an_empty_body(
+        CallType type)
     {
         var reply = new FileCalls(new VirtualFiles()).Answer(new()
         {

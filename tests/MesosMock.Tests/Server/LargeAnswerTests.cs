@@ -21,7 +21,7 @@ public sealed class LargeAnswerTests
 
     [SampledTheory(5)]
     [MemberData(nameof(Answers))]
-    public async Task A_response_written_item_by_item_equals_one_written_at_once(
+    internal async Task A_response_written_item_by_item_equals_one_written_at_once(
         CallType asked, WireFormat format, int tasks)
     {
         var view = new ClusterView(ClusterWith(tasks).Simulator);
@@ -36,7 +36,7 @@ public sealed class LargeAnswerTests
     [InlineData(WireFormat.Protobuf, 0)]
     [InlineData(WireFormat.Protobuf, 300)]
     [InlineData(WireFormat.Protobuf, 8_000)]
-    public async Task The_operator_SUBSCRIBED_event_is_one_record_written_in_megabyte_pieces(
+    internal async Task The_operator_SUBSCRIBED_event_is_one_record_written_in_megabyte_pieces(
         WireFormat format, int tasks)
     {
         var view = new ClusterView(ClusterWith(tasks).Simulator);

@@ -12,7 +12,7 @@ public sealed class AgentFailureTests
     [Trait("Fact", "S-188")]
     [InlineData(true, TaskState.Unreachable)]
     [InlineData(false, TaskState.Lost)]
-    public void An_unreachable_agent_causes_a_task_update_and_then_a_FAILURE_event(
+    internal void An_unreachable_agent_causes_a_task_update_and_then_a_FAILURE_event(
         bool isAware, TaskState state)
     {
         var story = new TaskStory(isAware ? [TaskStory.Aware] : [])

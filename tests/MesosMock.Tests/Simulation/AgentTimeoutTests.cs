@@ -82,7 +82,7 @@ public sealed class AgentTimeoutTests
     [InlineData(Partition, 59, TaskState.Running)]
     [InlineData(Partition, 61, TaskState.Failed)]
     [InlineData(Reboot, 59, TaskState.Failed)]
-    public void The_executor_registration_timeout_keeps_running_during_an_agent_outage(
+    internal void The_executor_registration_timeout_keeps_running_during_an_agent_outage(
         string action, int pullSeconds, TaskState expected)
     {
         var rule =

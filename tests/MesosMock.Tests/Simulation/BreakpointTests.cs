@@ -113,7 +113,7 @@ public sealed class BreakpointTests
     [Theory]
     [InlineData("", TaskState.Failed)]
     [InlineData("--for-good", TaskState.Running)]
-    public void An_update_dropped_at_a_breakpoint_is_resent_unless_dropped_permanently(
+    internal void An_update_dropped_at_a_breakpoint_is_resent_unless_dropped_permanently(
         string option, TaskState known)
     {
         _cluster.Act("break event(UPDATE) and count(framework(*)) == 1");

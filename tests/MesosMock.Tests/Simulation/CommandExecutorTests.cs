@@ -13,7 +13,7 @@ public sealed class CommandExecutorTests
     [InlineData(0.6, false, TaskState.Dropped)]
     [InlineData(1.1, false, TaskState.Starting)]
     [InlineData(0.6, true, TaskState.Starting)]
-    public void Reusing_a_task_id_within_a_second_drops_a_driver_based_command_task(
+    internal void Reusing_a_task_id_within_a_second_drops_a_driver_based_command_task(
         double pause, bool overHttp, TaskState first)
     {
         var story = Start(overHttp).Advance(IdUse + pause);
@@ -31,7 +31,7 @@ public sealed class CommandExecutorTests
     [InlineData("1.5s", false, TaskState.Finished)]
     [InlineData("4s", true, TaskState.Finished)]
     [InlineData("70s", true, TaskState.Failed)]
-    public void A_finished_task_fails_if_its_executor_exits_before_the_agent_has_restarted(
+    internal void A_finished_task_fails_if_its_executor_exits_before_the_agent_has_restarted(
         string down, bool overHttp, TaskState end)
     {
         var story = Start(overHttp).Advance(IdUse - 1);

@@ -188,7 +188,7 @@ public sealed class ContainerTests
         "Port mappings are only supported for bridge and user-defined networks")]
     [InlineData(ContainerInfoDockerInfoNetwork.User, 31000u,
         "No network info found in container info")]
-    public void Docker_task_with_wrong_ports_or_networks_fails_before_it_runs(
+    internal void Docker_task_with_wrong_ports_or_networks_fails_before_it_runs(
         ContainerInfoDockerInfoNetwork network, uint port, string message)
     {
         var story = Docker(new()

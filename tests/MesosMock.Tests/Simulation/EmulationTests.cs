@@ -4,8 +4,8 @@ namespace MesosMock.Tests.Simulation;
 
 public class EmulationTests
 {
-    public static TheoryData<
-        string, TaskState, TaskStatusSource, bool, TaskStatusReason?, string> Ends => new()
+    public static TheoryData Ends => new TheoryData<
+        string, TaskState, TaskStatusSource, bool, TaskStatusReason?, string>
     {
         {
             "error", TaskState.Error, TaskStatusSource.Master, false,
@@ -40,7 +40,7 @@ public class EmulationTests
 
     [Theory]
     [MemberData(nameof(Ends))]
-    public void Each_random_task_outcome_has_the_right_status_source_reason_and_message(
+    internal void Each_random_task_outcome_has_the_right_status_source_reason_and_message(
         string end,
         TaskState state,
         TaskStatusSource source,

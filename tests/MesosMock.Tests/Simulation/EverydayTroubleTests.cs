@@ -67,7 +67,7 @@ public sealed class EverydayTroubleTests
     [InlineData(ExecutorRule + "register_after = '60s'", "", TaskState.Starting)]
     [InlineData("", "staging=3m", TaskState.Failed)]
     [InlineData("", "executor_register_after=3m", TaskState.Failed)]
-    public void A_slow_image_pull_is_subject_to_the_executor_registration_timeout(
+    internal void A_slow_image_pull_is_subject_to_the_executor_registration_timeout(
         string rule, string label, TaskState end)
     {
         var story = Launch(rule, label);

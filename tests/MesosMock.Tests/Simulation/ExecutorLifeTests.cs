@@ -80,7 +80,7 @@ public sealed class ExecutorLifeTests
     [Trait("Fact", "P-133")]
     [InlineData(true, TaskState.Starting)]
     [InlineData(false, TaskState.Dropped)]
-    public void A_default_executor_id_is_reusable_once_it_exited_and_updates_are_acked(
+    internal void A_default_executor_id_is_reusable_once_it_exited_and_updates_are_acked(
         bool acknowledges, TaskState first)
     {
         var story = new TaskStory([TaskStory.Aware]);
@@ -106,7 +106,7 @@ public sealed class ExecutorLifeTests
     [InlineData(TaskState.Killed, TaskState.Killed)]
     [InlineData(TaskState.Finished, TaskState.Running)]
     [Trait("Fact", "P-134")]
-    public void Forcing_a_task_to_FAILED_or_KILLED_kills_its_group_but_FINISHED_does_not(
+    internal void Forcing_a_task_to_FAILED_or_KILLED_kills_its_group_but_FINISHED_does_not(
         TaskState forced, TaskState other)
     {
         // src/launcher/default_executor.cpp, waited

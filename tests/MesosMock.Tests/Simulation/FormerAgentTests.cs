@@ -50,7 +50,7 @@ public sealed class FormerAgentTests
     [InlineData("agents gone agent:S0", TaskState.GoneByOperator)]
     [InlineData("agents new-id agent:S0 --down 5m", TaskState.Unreachable)]
     [InlineData("agents new-id agent:S0 --down 1s", TaskState.Unknown)]
-    public void Reconciliation_and_metrics_are_the_same_after_an_agent_is_forgotten(
+    internal void Reconciliation_and_metrics_are_the_same_after_an_agent_is_forgotten(
         string action, TaskState expected)
     {
         var cluster = new TestCluster(TestCluster.Options(Agents));

@@ -103,7 +103,7 @@ public sealed class LostHostTests
     [Theory]
     [InlineData(0, TaskState.Finished)]
     [InlineData(WaitStatus.Killed, TaskState.Failed)]
-    public void A_result_is_lost_if_its_executor_crashes_before_the_agent_is_back(
+    internal void A_result_is_lost_if_its_executor_crashes_before_the_agent_is_back(
         int status, TaskState expected)
     {
         var story = Start(ExecutorInfoType.Custom);

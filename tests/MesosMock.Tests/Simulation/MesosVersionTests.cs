@@ -39,7 +39,7 @@ public sealed class MesosVersionTests
     [InlineData("1.5.0", false, null)]
     [InlineData("1.7.0", false, OperationState.Error)]
     [InlineData("1.8.0", true, OperationState.Finished)]
-    public void An_operation_with_an_id_needs_AGENT_OPERATION_FEEDBACK(
+    internal void An_operation_with_an_id_needs_AGENT_OPERATION_FEEDBACK(
         string version, bool isReserved, OperationState? told)
     {
         var cluster = Start(version);
@@ -70,7 +70,7 @@ public sealed class MesosVersionTests
     [Theory]
     [InlineData("1.9.0", TaskState.Running)]
     [InlineData("1.10.0", TaskState.Error)]
-    public void Limits_are_ignored_without_TASK_RESOURCE_LIMITS(string version, TaskState state)
+    internal void Limits_are_ignored_without_TASK_RESOURCE_LIMITS(string version, TaskState state)
     {
         var cluster = Start(version);
         var framework = cluster.Subscribe("web");

@@ -59,7 +59,7 @@ public sealed class OperatorAgentTests
     [Trait("Fact", "O-122")]
     [InlineData(true, TaskState.GoneByOperator, TaskStatusReason.AgentRemovedByOperator)]
     [InlineData(false, TaskState.Lost, TaskStatusReason.AgentRemoved)]
-    public void Marking_an_agent_gone_ends_its_tasks(
+    internal void Marking_an_agent_gone_ends_its_tasks(
         bool isAware, TaskState state, TaskStatusReason reason)
     {
         var story = new TaskStory(isAware ? [TaskStory.Aware] : []);

@@ -21,7 +21,7 @@ public sealed class RatioEffectTests
     [InlineData("task_gone", TaskState.Gone)]
     [InlineData("task_gone_by_operator", TaskState.GoneByOperator)]
     [InlineData("task_unreachable", TaskState.Unreachable)]
-    public void A_ratio_of_a_line_hits_services_at_once_and_every_10_seconds(
+    internal void A_ratio_of_a_line_hits_services_at_once_and_every_10_seconds(
         string ratio, TaskState state)
     {
         var cluster = Start(OfServices, out var framework);

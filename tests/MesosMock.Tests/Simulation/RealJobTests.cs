@@ -54,7 +54,7 @@ public sealed class RealJobTests
     [Theory]
     [InlineData(0, TaskState.Finished)]
     [InlineData(1, TaskState.Failed)]
-    public void A_ratio_fails_a_real_job_at_its_end(int ratio, TaskState expected)
+    internal void A_ratio_fails_a_real_job_at_its_end(int ratio, TaskState expected)
     {
         _cluster.Act($"ratio set task_failed={ratio}");
         Launch("job-1");

@@ -24,7 +24,7 @@ public sealed class RealTaskOutageTests
     [InlineData(true, ExecutorInfoType.Custom, 5, "", "Kill")]
     [InlineData(false, ExecutorInfoType.Custom, 5, "", "Kill")]
     [InlineData(true, ExecutorInfoType.Default, 3, "Kill", "Kill")]
-    public void A_process_gets_its_grace_period_when_its_executor_gives_up_on_the_agent(
+    internal void A_process_gets_its_grace_period_when_its_executor_gives_up_on_the_agent(
         bool checkpoints, ExecutorInfoType? executor, int grace, string within, string after)
     {
         Run(checkpoints, executor);
@@ -55,7 +55,7 @@ public sealed class RealTaskOutageTests
     [InlineData("agents reconfigure all --reboot", false, null)]
     [InlineData("agents reconfigure all --reboot", true, null)]
     [InlineData("agents reconfigure all --reboot", true, ExecutorInfoType.Custom)]
-    public void A_process_gets_no_grace_period_when_its_host_goes_down(
+    internal void A_process_gets_no_grace_period_when_its_host_goes_down(
         string action, bool checkpoints, ExecutorInfoType? executor)
     {
         Run(checkpoints, executor);

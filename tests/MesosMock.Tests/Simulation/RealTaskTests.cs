@@ -293,7 +293,7 @@ public sealed class RealTaskTests
     [Theory]
     [InlineData(TaskState.Killed, 0)]
     [InlineData(TaskState.Finished, 1)]
-    public void A_real_task_forced_to_fail_is_killed_and_gets_only_one_terminal_update(
+    internal void A_real_task_forced_to_fail_is_killed_and_gets_only_one_terminal_update(
         TaskState answer, int workDone)
     {
         RunExecutor();

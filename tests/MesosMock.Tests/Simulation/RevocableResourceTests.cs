@@ -51,7 +51,7 @@ public sealed class RevocableResourceTests
     [InlineData(CapacityMode.Infinite, false, TaskState.Lost)]
     [InlineData(CapacityMode.Finite, false, TaskState.Lost)]
     [InlineData(CapacityMode.Finite, true, TaskState.Gone)]
-    public void A_new_revocable_estimate_rescinds_offers_and_preempts_tasks(
+    internal void A_new_revocable_estimate_rescinds_offers_and_preempts_tasks(
         CapacityMode capacity, bool isAware, TaskState expected)
     {
         var cluster = Cluster(capacity);

@@ -90,7 +90,7 @@ public sealed class TaskPlanTests
     [InlineData("LOST", TaskState.Lost)]
     [InlineData("UNREACHABLE", TaskState.Unreachable)]
     [InlineData("GONE_BY_OPERATOR", TaskState.GoneByOperator)]
-    public void A_task_rule_can_set_every_task_outcome(string end, TaskState expected)
+    internal void A_task_rule_can_set_every_task_outcome(string end, TaskState expected)
     {
         var (cluster, framework) = Start(
             new TaskRuleOptions { Match = "task(*)", End = [new(end, 1)] });

@@ -128,7 +128,7 @@ public sealed class TaskReasonTests
         "Command terminated with signal Terminated")]
     [InlineData("FINISHED", "RECONCILIATION", TaskStatusSource.Master,
         "Reconciliation: Latest task state")]
-    public void Each_forced_task_status_reason_comes_with_its_source_and_message(
+    internal void Each_forced_task_status_reason_comes_with_its_source_and_message(
         string state, string reason, TaskStatusSource source, string message)
     {
         var end = Ended(state, $"REASON_{reason}");

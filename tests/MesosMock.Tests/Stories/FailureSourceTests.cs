@@ -68,7 +68,7 @@ public sealed class FailureSourceTests
 
     public static TheoryData<string> SourceNames => [.. Sources.Keys];
 
-    public static TheoryData<OperatorCallType, string> OperatorCalls => new()
+    public static TheoryData OperatorCalls => new TheoryData<OperatorCallType, string>
     {
         { OperatorCallType.MarkAgentGone, "agents gone" },
         { OperatorCallType.DrainAgent, "agents drain" },
@@ -238,7 +238,7 @@ public sealed class FailureSourceTests
 
     [Theory]
     [MemberData(nameof(OperatorCalls))]
-    public async Task A_call_of_the_operator_API_has_a_failed_story_and_a_test_with_two_sides(
+    internal async Task A_call_of_the_operator_API_has_a_failed_story_and_a_test_with_two_sides(
         OperatorCallType type, string action)
     {
         var run = Start("", Forgetful, seconds: 25);
@@ -263,7 +263,8 @@ public sealed class FailureSourceTests
     [InlineData(OperatorCallType.DeactivateAgent, "agents deactivate task(")]
     [InlineData(OperatorCallType.UpdateMaintenanceSchedule, "agents maintenance task(")]
     [InlineData(OperatorCallType.Teardown, "frameworks remove framework({framework})")]
-    public void The_export_of_a_whole_run_has_the_operators_call(OperatorCallType type, string line)
+    internal void The_export_of_a_whole_run_has_the_operators_call(
+        OperatorCallType type, string line)
     {
         var run = Start("", new(), seconds: 25);
 

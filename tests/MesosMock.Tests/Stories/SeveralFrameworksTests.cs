@@ -1,6 +1,5 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Waits;
 using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Stories;

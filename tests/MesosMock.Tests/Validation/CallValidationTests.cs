@@ -59,7 +59,7 @@ public sealed class CallValidationTests
     [InlineData(CallType.Revive)]
     [InlineData(CallType.Accept)]
     [Trait("Fact", "S-051")]
-    public void Every_scheduler_call_except_SUBSCRIBE_needs_a_framework_id(
+    internal void Every_scheduler_call_except_SUBSCRIBE_needs_a_framework_id(
         CallType type) => Assert.Equal(
         "Expecting 'framework_id' to be present",
         CallValidation.Validate(new Call { Type = type }));
@@ -79,7 +79,7 @@ public sealed class CallValidationTests
     [InlineData(CallType.Request, "request")]
     [InlineData(CallType.UpdateFramework, "update_framework")]
     [Trait("Fact", "S-052")]
-    public void A_scheduler_call_without_the_body_for_its_type_is_refused(
+    internal void A_scheduler_call_without_the_body_for_its_type_is_refused(
         CallType type, string field) => Assert.Equal(
         $"Expecting '{field}' to be present",
         CallValidation.Validate(new Call { Type = type, FrameworkId = Id }));
@@ -90,7 +90,7 @@ public sealed class CallValidationTests
     [InlineData(CallType.Suppress)]
     [InlineData(CallType.Unknown)]
     [Trait("Fact", "S-053")]
-    public void Some_scheduler_call_types_are_valid_without_a_body(CallType type) =>
+    internal void Some_scheduler_call_types_are_valid_without_a_body(CallType type) =>
         Assert.Null(CallValidation.Validate(new Call { Type = type, FrameworkId = Id }));
 
     [Fact]

@@ -6,7 +6,7 @@ public sealed class CheckValidationTests
 {
     private static readonly CommandInfo LastAction = new() { Value = "echo" };
 
-    public static TheoryData<CheckInfo, string?> Checks => new()
+    public static TheoryData Checks => new TheoryData<CheckInfo, string?>
     {
         { new(), "CheckInfo must specify 'type'" },
         { new() { Type = CheckInfoType.Unknown }, "'UNKNOWN' is not a valid check type" },
@@ -48,7 +48,7 @@ public sealed class CheckValidationTests
         },
     };
 
-    public static TheoryData<HealthCheck, string?> HealthChecks => new()
+    public static TheoryData HealthChecks => new TheoryData<HealthCheck, string?>
     {
         { new(), "HealthCheck must specify 'type'" },
         { new() { Type = HealthCheckType.Unknown }, "'UNKNOWN' is not a valid health check type" },
@@ -91,12 +91,12 @@ public sealed class CheckValidationTests
 
     [Theory]
     [MemberData(nameof(Checks))]
-    public void A_CheckInfo_is_validated_against_its_type(CheckInfo check, string? expected) =>
+    internal void A_CheckInfo_is_validated_against_its_type(CheckInfo check, string? expected) =>
         Assert.Equal(expected, CheckValidation.Validate(check));
 
     [Theory]
     [MemberData(nameof(HealthChecks))]
-    public void Health_checks_are_validated_against_their_type(
+    internal void Health_checks_are_validated_against_their_type(
         HealthCheck check, string? expected) =>
         Assert.Equal(expected, CheckValidation.Validate(check));
 }

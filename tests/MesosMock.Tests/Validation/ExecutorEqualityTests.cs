@@ -59,7 +59,7 @@ public sealed class ExecutorEqualityTests
 
     private static DiscoveryInfo Discovery => Known.Discovery!;
 
-    public static TheoryData<string, ExecutorInfo> SameOnes => new()
+    public static TheoryData SameOnes => new TheoryData<string, ExecutorInfo>
     {
         { "resources", Known with { Resources = Reverse(Known.Resources) } },
         { "uris", With(Command with { Uris = Reverse(Command.Uris) }) },
@@ -108,7 +108,7 @@ public sealed class ExecutorEqualityTests
         { "volume driver", With(Docker with { VolumeDriver = "d" }) },
     };
 
-    public static TheoryData<string, ExecutorInfo> OtherOnes => new()
+    public static TheoryData OtherOnes => new TheoryData<string, ExecutorInfo>
     {
         { "type", Known with { Type = null } },
         { "name", Known with { Name = "n" } },
@@ -133,12 +133,12 @@ public sealed class ExecutorEqualityTests
 
     [Theory]
     [MemberData(nameof(SameOnes))]
-    public void Equivalent_ExecutorInfos_are_equal(string what, ExecutorInfo executor) =>
+    internal void Equivalent_ExecutorInfos_are_equal(string what, ExecutorInfo executor) =>
         Assert.True(ExecutorEquality.AreSame(executor, Known), what);
 
     [Theory]
     [MemberData(nameof(OtherOnes))]
-    public void ExecutorInfos_that_differ_in_a_significant_field_are_not_equal(
+    internal void ExecutorInfos_that_differ_in_a_significant_field_are_not_equal(
         string what, ExecutorInfo executor) =>
         Assert.False(ExecutorEquality.AreSame(executor, Known), what);
 

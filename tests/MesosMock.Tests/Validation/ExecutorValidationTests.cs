@@ -8,7 +8,7 @@ public sealed class ExecutorValidationTests
     private static readonly TaskFixture Fixture = new();
     private static readonly ContainerInfo Mesos = new() { Type = ContainerInfoType.Mesos };
 
-    public static TheoryData<ExecutorInfo, string> Mistakes => new()
+    public static TheoryData Mistakes => new TheoryData<ExecutorInfo, string>
     {
         {
             GroupExecutor with { Command = new() },
@@ -82,7 +82,7 @@ public sealed class ExecutorValidationTests
 
     [Theory]
     [MemberData(nameof(Mistakes))]
-    public void An_invalid_executor_is_refused_with_the_reason(
+    internal void An_invalid_executor_is_refused_with_the_reason(
         ExecutorInfo executor, string expected) =>
         Assert.Equal(expected, ExecutorValidation.Validate(executor, Fixture)?.Message);
 
@@ -142,7 +142,7 @@ public sealed class ExecutorValidationTests
     [Theory]
     [InlineData(ExecutorInfoType.Unknown, "'ExecutorInfo.type' must be 'CUSTOM'")]
     [InlineData(null, "'ExecutorInfo.command' must be set")]
-    public void The_executor_of_a_task_in_a_LAUNCH_must_be_a_valid_custom_executor(
+    internal void The_executor_of_a_task_in_a_LAUNCH_must_be_a_valid_custom_executor(
         ExecutorInfoType? type, string expected)
     {
         var executor = CustomExecutor with { Type = type, Command = null };

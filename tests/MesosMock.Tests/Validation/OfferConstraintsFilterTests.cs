@@ -26,7 +26,8 @@ public sealed class OfferConstraintsFilterTests
         },
     };
 
-    public static TheoryData<string, AttributeConstraintPredicate, bool> Predicates => new()
+    public static TheoryData Predicates => new TheoryData<
+        string, AttributeConstraintPredicate, bool>
     {
         { "rack", new() { Exists = new() }, true },
         { "rack", new() { NotExists = new() }, false },
@@ -53,7 +54,7 @@ public sealed class OfferConstraintsFilterTests
 
     [Theory]
     [MemberData(nameof(Predicates))]
-    public void Offer_constraint_predicates_match_agent_attributes_as_in_Mesos(
+    internal void Offer_constraint_predicates_match_agent_attributes_as_in_Mesos(
         string attribute, AttributeConstraintPredicate predicate, bool holds)
     {
         var filter = Compile([[Constraint(attribute, predicate)]]);
@@ -65,7 +66,7 @@ public sealed class OfferConstraintsFilterTests
     [InlineData(AttributeConstraintSelectorPseudoattributeType.Hostname, "node1")]
     [InlineData(AttributeConstraintSelectorPseudoattributeType.Region, "eu")]
     [InlineData(AttributeConstraintSelectorPseudoattributeType.Zone, "eu-a")]
-    public void Offer_constraints_can_match_the_hostname_region_and_zone_of_an_agent(
+    internal void Offer_constraints_can_match_the_hostname_region_and_zone_of_an_agent(
         AttributeConstraintSelectorPseudoattributeType type, string value)
     {
         var filter = Compile([[Pseudo(type, new() { TextEquals = new(value) })]]);

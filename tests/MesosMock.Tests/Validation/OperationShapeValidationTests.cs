@@ -33,7 +33,7 @@ public sealed class OperationShapeValidationTests
     [InlineData(OfferOperationType.DestroyDisk, Invalid
         + "A DESTROY_DISK offer operation must have the Offer.Operation.destroy_disk field set.")]
     [Trait("Fact", "S-149")]
-    public void An_offer_operation_without_the_body_for_its_type_is_refused(
+    internal void An_offer_operation_without_the_body_for_its_type_is_refused(
         OfferOperationType type, string expected) =>
         Assert.Equal(expected, Validate(new() { Type = type, Id = new OperationId("o") }));
 

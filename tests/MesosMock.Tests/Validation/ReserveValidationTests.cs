@@ -10,7 +10,7 @@ public sealed class ReserveValidationTests
         Reservations = [new() { Type = ResourceReservationInfoType.Static, Role = "eng" }],
     };
 
-    public static TheoryData<Resource, string> ReserveMistakes => new()
+    public static TheoryData ReserveMistakes => new TheoryData<Resource, string>
     {
         { Plain, "Resource disk(allocated: eng):64 is not dynamically reserved" },
         {
@@ -53,7 +53,8 @@ public sealed class ReserveValidationTests
     [Theory]
     [MemberData(nameof(ReserveMistakes))]
     [Trait("Fact", "S-153")]
-    public void An_invalid_RESERVE_is_refused_with_the_reason(Resource resource, string expected) =>
+    internal void An_invalid_RESERVE_is_refused_with_the_reason(
+        Resource resource, string expected) =>
         Assert.Equal(expected, OperationValidation.Validate(Reserve(resource), Context));
 
     [Fact]

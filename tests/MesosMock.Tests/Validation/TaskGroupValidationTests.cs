@@ -10,7 +10,7 @@ public sealed class TaskGroupValidationTests
     private static readonly ContainerInfo Mesos = new() { Type = ContainerInfoType.Mesos };
     private static readonly LinuxInfo OwnCgroups = new() { ShareCgroups = false };
 
-    public static TheoryData<TaskInfo, string> TaskMistakes => new()
+    public static TheoryData TaskMistakes => new TheoryData<TaskInfo, string>
     {
         { GroupTask with { Resources = [] }, "Task uses no resources" },
         { GroupTask with { Executor = null }, "'TaskInfo.executor' must be set" },
@@ -41,7 +41,7 @@ public sealed class TaskGroupValidationTests
         },
     };
 
-    public static TheoryData<ExecutorInfo, string> ExecutorMistakes => new()
+    public static TheoryData ExecutorMistakes => new TheoryData<ExecutorInfo, string>
     {
         { GroupExecutor with { FrameworkId = null }, "'ExecutorInfo.framework_id' must be set" },
         { GroupExecutor with { Type = null }, "'ExecutorInfo.type' must be set" },
@@ -80,13 +80,13 @@ public sealed class TaskGroupValidationTests
     [Theory]
     [MemberData(nameof(TaskMistakes))]
     [Trait("Fact", "S-161")]
-    public void One_invalid_task_makes_the_whole_group_invalid(TaskInfo task, string expected) =>
+    internal void One_invalid_task_makes_the_whole_group_invalid(TaskInfo task, string expected) =>
         Assert.Equal($"Task 't-1' is invalid: {expected}", Validate(GroupExecutor, Second, task));
 
     [Theory]
     [MemberData(nameof(ExecutorMistakes))]
     [Trait("Fact", "S-157")]
-    public void An_invalid_group_executor_is_refused_with_the_reason(
+    internal void An_invalid_group_executor_is_refused_with_the_reason(
         ExecutorInfo executor, string expected) =>
         Assert.Equal(expected, Validate(executor, GroupTask));
 

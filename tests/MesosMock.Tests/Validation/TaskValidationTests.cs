@@ -22,7 +22,7 @@ public sealed class TaskValidationTests
 
     private static readonly LinuxInfo OwnCgroups = new() { ShareCgroups = false };
 
-    public static TheoryData<TaskInfo, string> Fields => new()
+    public static TheoryData Fields => new TheoryData<TaskInfo, string>
     {
         { Basic with { TaskId = new("") }, "ID must not be empty" },
         { Basic with { TaskId = new("a/b") }, "'a/b' contains invalid characters" },
@@ -66,7 +66,7 @@ public sealed class TaskValidationTests
         },
     };
 
-    public static TheoryData<TaskInfo, string> ResourceMistakes => new()
+    public static TheoryData ResourceMistakes => new TheoryData<TaskInfo, string>
     {
         {
             Basic with { Resources = Wire("cpus:1;gpus:0.5") },
@@ -112,7 +112,7 @@ public sealed class TaskValidationTests
         },
     };
 
-    public static TheoryData<TaskInfo, string> Limits => new()
+    public static TheoryData Limits => new TheoryData<TaskInfo, string>
     {
         {
             Basic with { Limits = [new("disk", new(1))] },
@@ -143,7 +143,7 @@ public sealed class TaskValidationTests
     [Trait("Fact", "S-139")]
     [Trait("Fact", "S-141")]
     [Trait("Fact", "S-146")]
-    public void An_invalid_task_is_refused_with_the_reason(TaskInfo task, string expected) =>
+    internal void An_invalid_task_is_refused_with_the_reason(TaskInfo task, string expected) =>
         Assert.Equal(expected, TaskValidation.FindRefusal(task, Fixture)?.Message);
 
     [Fact]

@@ -13,7 +13,7 @@ public sealed class VolumeValidationTests
         Disk = new() { Source = new() { Type = ResourceDiskInfoSourceType.Raw } },
     };
 
-    public static TheoryData<Resource, string> CreateMistakes => new()
+    public static TheoryData CreateMistakes => new TheoryData<Resource, string>
     {
         {
             Reserved,
@@ -77,7 +77,7 @@ public sealed class VolumeValidationTests
         },
     };
 
-    public static TheoryData<OfferOperation, string> ResizeMistakes => new()
+    public static TheoryData ResizeMistakes => new TheoryData<OfferOperation, string>
     {
         {
             Grow(Persistent, Reserved with { Scalar = new(0) }),
@@ -131,7 +131,7 @@ public sealed class VolumeValidationTests
         },
     };
 
-    public static TheoryData<OfferOperation, string> DiskMistakes => new()
+    public static TheoryData DiskMistakes => new TheoryData<OfferOperation, string>
     {
         {
             CreateDisk(Raw with { ProviderId = null }, ResourceDiskInfoSourceType.Mount, "fast"),
@@ -162,13 +162,13 @@ public sealed class VolumeValidationTests
 
     [Theory]
     [MemberData(nameof(CreateMistakes))]
-    public void An_invalid_CREATE_is_refused_with_the_reason(Resource volume, string expected) =>
+    internal void An_invalid_CREATE_is_refused_with_the_reason(Resource volume, string expected) =>
         Assert.Equal(expected, OperationValidation.Validate(Create(volume), Context));
 
     [Theory]
     [MemberData(nameof(ResizeMistakes))]
     [MemberData(nameof(DiskMistakes))]
-    public void Invalid_volume_operations_other_than_CREATE_are_refused_with_the_reason(
+    internal void Invalid_volume_operations_other_than_CREATE_are_refused_with_the_reason(
         OfferOperation operation, string expected) =>
         Assert.Equal(expected, OperationValidation.Validate(operation, Context));
 

@@ -1,6 +1,3 @@
-using MesosMock.Simulation.Master;
-using MesosMock.Simulation.Selectors;
-
 namespace MesosMock.Console.Commands;
 
 /// <summary>Handlers for the keys that set breakpoints, stop the cluster, step and

@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Master;
-
 namespace MesosMock.Console.Commands;
 
 /// <summary>The keys that inject failures into the selection. They work the same on the board and

@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Selectors;
 using static MesosMock.Scenarios.Grading.CheckStep;
 
 namespace MesosMock.Scenarios.Grading;

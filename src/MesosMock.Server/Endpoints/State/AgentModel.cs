@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Master;
 
 namespace MesosMock.Server.Endpoints;
 
@@ -155,7 +154,7 @@ internal static class AgentModel
         ResourceSums.Write("unreserved_resources"u8, total.Unreserved.ToWire(), ref json);
     }
 
-    private static void WriteDrain(Simulation.State.Drain drain, ref JsonOutput json)
+    private static void WriteDrain(Simulation.Master.Drain drain, ref JsonOutput json)
     {
         json.StartObject("drain_info"u8);
         Json.Member("state"u8, drain.IsComplete ? "DRAINED" : "DRAINING", ref json);
@@ -164,7 +163,7 @@ internal static class AgentModel
     }
 
     public static void WriteDrainConfig(
-        ReadOnlySpan<byte> name, Simulation.State.Drain drain, ref JsonOutput json)
+        ReadOnlySpan<byte> name, Simulation.Master.Drain drain, ref JsonOutput json)
     {
         json.StartObject(name);
         if (drain.MaxGracePeriod is { } period)

@@ -4,8 +4,7 @@ using static System.Net.Security.TlsCipherSuite;
 namespace MesosMock.Server.Security;
 
 /// <summary>The ciphers of TLS 1.2 that can be chosen.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class TlsCiphers
+internal static class TlsCiphers
 {
     /// <summary>The ciphers' names in OpenSSL, which Mesos uses.</summary>
     public static IReadOnlyList<(string Name, TlsCipherSuite Suite)> All { get; } =

@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>The catalogue of all faults, one per source line.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class FaultCatalogue
+internal static class FaultCatalogue
 {
     /// <summary>The description of healing for a fault that simply stops. The fault documentation
     /// omits it.</summary>

@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>One fault of the catalogue: its name, its effects and its parameters.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FaultDefinition
+internal sealed record FaultDefinition
 {
     /// <summary>The fault's name in files and commands, such as <c>update.duplicate</c>.</summary>
     public required string Id { get; init; }

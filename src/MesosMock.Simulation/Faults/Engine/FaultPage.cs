@@ -4,8 +4,7 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>Writes the documentation page of all faults from the catalogue.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static partial class FaultPage
+internal static partial class FaultPage
 {
     private const string Introduction =
         """

@@ -88,8 +88,7 @@ internal static class Parameter
 /// <param name="Default">The text of the parameter's default value.</param>
 /// <param name="Allowed">The allowed values in a few words.</param>
 /// <param name="Help">One sentence.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record FaultParameter(
+internal abstract record FaultParameter(
     string Name, string Type, string Default, string Allowed, string Help)
 {
     /// <summary>The allowed values as <see cref="FaultPage"/> lists them; null for none.</summary>
@@ -123,8 +122,7 @@ internal sealed record TypedParameter<T>(
 }
 
 /// <summary>Reads a fault from names and values, as command lines give them.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class FaultText
+internal static class FaultText
 {
     /// <summary>The options of every fault; all other names are its own parameters.</summary>
     public static readonly IReadOnlyList<string> CommonKeys =
@@ -175,6 +173,5 @@ public static class FaultText
 /// <param name="Message">The error, and what is allowed.</param>
 /// <param name="Given">The unknown name; null for other errors.</param>
 /// <param name="Known">The names that would be valid instead.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record FaultProblem(
+internal sealed record FaultProblem(
     string Key, string Message, string? Given = null, IReadOnlyList<string>? Known = null);

@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Faults;
 
 /// <summary>The state of a fault rule.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum FaultState
+internal enum FaultState
 {
     /// <summary>The fault rule does nothing until it is armed or fired.</summary>
     Disarmed,
@@ -22,8 +21,7 @@ public enum FaultState
 }
 
 /// <summary>What happened to a fault rule.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum FaultMoment
+internal enum FaultMoment
 {
     /// <summary>The fault rule was armed, and waits for its scheduled time or for a matching call
     /// or event.</summary>

@@ -131,8 +131,7 @@ internal readonly record struct FaultSubject(
 }
 
 /// <summary>The kinds of targets that faults have.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum FaultTargetKind
+internal enum FaultTargetKind
 {
     /// <summary>Agents as targets of a fault.</summary>
     Agent,

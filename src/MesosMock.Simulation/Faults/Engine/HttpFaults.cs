@@ -4,8 +4,7 @@ namespace MesosMock.Simulation.Faults;
 
 /// <summary>Fault effects that the HTTP server applies to requests before the cluster sees them.
 /// The last effect of each kind wins.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record HttpFaults
+internal sealed record HttpFaults
 {
     /// <summary>The state in which no fault affects the masters' HTTP.</summary>
     public static HttpFaults None { get; } = new();
@@ -29,12 +28,10 @@ public sealed record HttpFaults
 /// <summary>A deliberately broken leader redirect that a fault injects.</summary>
 /// <param name="Location">Where the redirect points.</param>
 /// <param name="Status">The redirect's status code.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record BadRedirect(BadLocation Location, int Status);
+internal sealed record BadRedirect(BadLocation Location, int Status);
 
 /// <summary>What is wrong with the header <c>Location</c>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum BadLocation
+internal enum BadLocation
 {
     /// <summary>Every master, even the leader, redirects to the next one.</summary>
     Loop,
@@ -64,8 +61,7 @@ public enum BadLocation
 /// <param name="Principals">A pattern with <c>*</c> and <c>?</c> for the affected
 /// principals.</param>
 /// <param name="NewSecret">The secret that is valid instead; null if none is.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record ExpiredCredential(string Principals, string? NewSecret)
+internal sealed record ExpiredCredential(string Principals, string? NewSecret)
 {
     /// <summary>The newest expired credential that matches a principal; null if none
     /// does.</summary>

@@ -4,8 +4,7 @@ namespace MesosMock.Simulation.Faults;
 
 /// <summary>The read-only requests of a master or an agent: endpoints by their paths without the
 /// process, and the calls of the operator API that change nothing, by their names.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class ReadEndpoints
+internal static class ReadEndpoints
 {
     private const string Master = "master";
     private const string Examples = "endpoints such as state, metrics/snapshot, GET_STATE";
@@ -42,7 +41,6 @@ public static class ReadEndpoints
     /// <returns>The name; null if the path is not a read-only endpoint.</returns>
     public static string? OfPath(string path)
     {
-        ArgumentNullException.ThrowIfNull(path);
         return Find(All, path);
     }
 

@@ -84,8 +84,7 @@ internal sealed class StreamFaults(Simulator simulator)
 
 /// <summary>How faults delay, split or drop an event stream's RecordIO records. The default changes
 /// nothing.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record StreamShape
+internal sealed record StreamShape
 {
     /// <summary>No stream fault: each RecordIO record is written immediately, as one HTTP
     /// chunk.</summary>
@@ -130,8 +129,7 @@ public sealed record StreamShape
 }
 
 /// <summary>How a fault breaks an event stream's connection.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum StreamCut
+internal enum StreamCut
 {
     /// <summary>The connection is reset: TCP RST.</summary>
     Rst,
@@ -144,8 +142,7 @@ public enum StreamCut
 }
 
 /// <summary>Where a record is cut into chunks.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum StreamSplit
+internal enum StreamSplit
 {
     /// <summary>The record is not split.</summary>
     None,
@@ -168,8 +165,7 @@ public enum StreamSplit
 /// <summary>How the bytes of one record are corrupted.</summary>
 /// <param name="Kind">The kind of corruption.</param>
 /// <param name="Place">Where in the record: a share of its length, 0 to 1.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record RecordDamage(RecordDamageKind Kind, double Place)
+internal sealed record RecordDamage(RecordDamageKind Kind, double Place)
 {
     /// <summary>The byte offset at which a RecordIO record is corrupted; null to use the relative
     /// position.</summary>
@@ -177,8 +173,7 @@ public sealed record RecordDamage(RecordDamageKind Kind, double Place)
 }
 
 /// <summary>Ways in which the bytes of a record are corrupted or changed.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum RecordDamageKind
+internal enum RecordDamageKind
 {
     /// <summary>The length line has a larger number than the body has bytes.</summary>
     WrongLength,

@@ -2,8 +2,7 @@ namespace MesosMock.Simulation.Master;
 
 /// <summary>The actions that a master asks its authorizer about. Each is named after its key in a
 /// file of ACLs (include/mesos/authorizer/acls.proto).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum AclAction
+internal enum AclAction
 {
     /// <summary>The ACL action of subscribing a framework with a role.</summary>
     RegisterFrameworks,

@@ -3,8 +3,7 @@ namespace MesosMock.Simulation.Master;
 /// <summary>
 /// Decides by ACLs who may do what (src/authorizer/local/authorizer.cpp). Immutable.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Authorizer
+internal sealed class Authorizer
 {
     private readonly Dictionary<AclAction, List<AclRule>> _rules;
 
@@ -34,7 +33,6 @@ public sealed class Authorizer
     /// <exception cref="ArgumentException">A master would not start with these ACLs.</exception>
     public static Authorizer? Of(ClusterOptions options)
     {
-        ArgumentNullException.ThrowIfNull(options);
         if (options.Acls is not { } text)
         {
             return null;

@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Master;
 
 /// <summary>The flag <c>--roles</c> (src/master/master.cpp, Master::isWhitelistedRole).</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class RoleWhitelist
+internal static class RoleWhitelist
 {
     /// <summary>Whether <c>--roles</c> allows a role; listing its parents or children does not
     /// count.</summary>
@@ -10,7 +9,6 @@ public static class RoleWhitelist
     /// <param name="role">The role.</param>
     public static bool Contains(ClusterOptions options, string role)
     {
-        ArgumentNullException.ThrowIfNull(options);
         var allowsAllRoles = options.Roles.Count == 0;
         return allowsAllRoles || role == RoleNames.Star || options.Roles.Contains(role);
     }

@@ -1,11 +1,10 @@
-namespace MesosMock.Simulation.Metrics;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>
 /// Metrics whose names share a prefix. Whole names are created one by one during writing: sixty of
 /// them contain the framework's name, which may be a megabyte long.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class MetricGroup
+internal sealed class MetricGroup
 {
     private readonly Lazy<string> _prefix;
 

@@ -3,14 +3,13 @@ using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
 
-namespace MesosMock.Simulation.Views;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>
 /// Creates the answers about the cluster's state (src/master/readonly_handler.cpp and http.cpp).
 /// Pure: to be called outside the simulator, on any thread.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class OperatorAnswers
+internal static class OperatorAnswers
 {
     /// <summary>Whether an operator call requests cluster state, and so is answered from a
     /// snapshot.</summary>
@@ -26,7 +25,6 @@ public static class OperatorAnswers
     /// <exception cref="ArgumentOutOfRangeException">The call requests no state.</exception>
     public static Response Of(CallType asked, ClusterView cluster, WireFormat format)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return asked switch
         {
             CallType.GetState => new()
@@ -85,7 +83,6 @@ public static class OperatorAnswers
     /// <summary>The answer to GET_AGENTS: the registered and the recovered agents.</summary>
     public static GetAgentsResponse Agents(ClusterView cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
             Agents = [.. StateItems.Agents(cluster)],
@@ -96,7 +93,6 @@ public static class OperatorAnswers
     /// <summary>The answer to GET_FRAMEWORKS: the known and the completed frameworks.</summary>
     public static GetFrameworksResponse Frameworks(ClusterView cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
             Frameworks = [.. StateItems.Frameworks(cluster)],
@@ -107,14 +103,12 @@ public static class OperatorAnswers
     /// <summary>The answer to GET_EXECUTORS: the executors of the known frameworks.</summary>
     public static GetExecutorsResponse Executors(ClusterView cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new() { Executors = [.. StateItems.Executors(cluster)] };
     }
 
     /// <summary>The answer to GET_OPERATIONS: the operations on registered agents.</summary>
     public static GetOperationsResponse Operations(ClusterView cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
             Operations =
@@ -128,7 +122,6 @@ public static class OperatorAnswers
     /// <summary>The operations on one agent, as the agent reports them.</summary>
     public static Repeated<Operation> OperationsOf(AgentView agent)
     {
-        ArgumentNullException.ThrowIfNull(agent);
         return [.. agent.Operations.Select(ToMessage)];
     }
 
@@ -139,7 +132,6 @@ public static class OperatorAnswers
     /// </summary>
     public static GetTasksResponse Tasks(ClusterView cluster, WireFormat format)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
             Tasks = [.. StateItems.Tasks(cluster, format, framework => framework.Tasks)],
@@ -153,14 +145,12 @@ public static class OperatorAnswers
     /// <summary>The answer to GET_ROLES: the roles, sorted by name.</summary>
     public static GetRolesResponse Roles(ClusterView cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new() { Roles = [.. cluster.Rights.Filter(cluster.Roles).Select(RoleMessage.Of)] };
     }
 
     /// <summary>The answer to GET_MASTER.</summary>
     public static GetMasterResponse Master(ClusterView cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
             MasterInfo = cluster.Master.Info,
@@ -184,8 +174,7 @@ public static class OperatorAnswers
 
 /// <summary>Operator API answers that grow with the cluster, written in parts. Pure: to be called
 /// outside the simulator, on any thread.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LargeAnswers
+internal static class LargeAnswers
 {
     /// <summary>The body of a large operator API answer; null for calls whose answers are
     /// small.</summary>
@@ -206,7 +195,6 @@ public static class LargeAnswers
     /// <summary>The body of SUBSCRIBED, the first event of an operator's stream.</summary>
     public static AnswerPart.Message Subscribed(ClusterView cluster, WireFormat format)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new(
             "subscribed",
             State(cluster, format),
@@ -264,8 +252,7 @@ public static class LargeAnswers
 /// A field of a large answer. Its items are created while they are written, so that they are never
 /// all in memory.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract class AnswerPart
+internal abstract class AnswerPart
 {
     private AnswerPart(string name) => Name = name;
 

@@ -2,13 +2,12 @@ using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Master;
 
-namespace MesosMock.Simulation.Views;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>
 /// Creates the events of operators' streams (src/internal/evolve.cpp, protobuf::master::event).
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class OperatorEvents
+internal static class OperatorEvents
 {
     /// <summary>
     /// The first event of an operator's stream, as a whole. Create it outside the simulator;
@@ -18,7 +17,6 @@ public static class OperatorEvents
     /// <param name="format">How the stream is encoded.</param>
     public static Event Subscribed(ClusterView cluster, WireFormat format)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return new()
         {
             Type = EventType.Subscribed,

@@ -2,12 +2,11 @@ using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
-namespace MesosMock.Simulation.Validation;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>Validates a scheduler call, regardless of its framework (Mesos
 /// src/master/validation.cpp, <c>scheduler::call::validate</c>). Stateless.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class CallValidation
+internal static class CallValidation
 {
     private const int UuidLength = 16;
 
@@ -21,7 +20,6 @@ public static class CallValidation
     /// </returns>
     public static string? Validate(Call call, string? principal = null)
     {
-        ArgumentNullException.ThrowIfNull(call);
         return call switch
         {
             { Type: null } => Missing("type"),

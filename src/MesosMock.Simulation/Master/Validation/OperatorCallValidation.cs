@@ -1,12 +1,11 @@
 using MesosMock.Protocol.V1.Master;
-using static MesosMock.Simulation.Validation.CallValidation;
+using static MesosMock.Simulation.Master.CallValidation;
 
-namespace MesosMock.Simulation.Validation;
+namespace MesosMock.Simulation.Master;
 
 /// <summary>Validates an operator call, regardless of the cluster (Mesos src/master/validation.cpp,
 /// <c>master::call::validate</c>). Stateless.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class OperatorCallValidation
+internal static class OperatorCallValidation
 {
     /// <summary>The prefix of each validation error in a master's answer.</summary>
     public const string Prefix = "Failed to validate master::Call: ";
@@ -21,7 +20,6 @@ public static class OperatorCallValidation
     /// </returns>
     public static string? Validate(Call call)
     {
-        ArgumentNullException.ThrowIfNull(call);
         return CallLimits.Validate(call) ?? call.Type switch
         {
             null => Missing("type"),

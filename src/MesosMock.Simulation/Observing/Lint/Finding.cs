@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>The severity of a lint finding.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public enum Severity
+internal enum Severity
 {
     /// <summary>A lint hint: the framework's behaviour is allowed, but has just caused a
     /// disadvantage.</summary>
@@ -16,8 +15,7 @@ public enum Severity
 }
 
 /// <summary>The names of the lint severities.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class Severities
+internal static class Severities
 {
     /// <summary>The names of all lint severities, the mildest first.</summary>
     public static IReadOnlyList<string> Names { get; } = ["hint", "warning", "error"];
@@ -39,8 +37,7 @@ public static class Severities
 
 /// <summary>A mistake of a framework. There is one finding for each rule, framework and
 /// subject.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record Finding
+internal sealed record Finding
 {
     /// <summary>The lint finding's number, counted from 1.</summary>
     public required long Number { get; init; }
@@ -96,8 +93,7 @@ public sealed record Finding
 /// first.</param>
 /// <param name="Dropped">How many findings were not kept; see <see cref="FindingsMax"/>.</param>
 /// <param name="IsEnabled">Whether there is a linter at all.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, bool IsEnabled)
+internal sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, bool IsEnabled)
 {
     /// <summary>The most findings that are kept.</summary>
     public const int FindingsMax = 1000;
@@ -128,8 +124,7 @@ public sealed record LintView(IReadOnlyList<Finding> Findings, long Dropped, boo
 }
 
 /// <summary>The settings of the linter.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LintOptions
+internal sealed record LintOptions
 {
     /// <summary>Whether the linter checks the calls of frameworks.</summary>
     /// <value>Default true.</value>

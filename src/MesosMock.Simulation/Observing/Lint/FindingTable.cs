@@ -233,5 +233,4 @@ internal sealed record Claim(string Subject, string Message, params long[] Evide
 /// </summary>
 /// <param name="Finding">The finding.</param>
 /// <param name="IsRepetition">Whether only the finding's count is new.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LintNews(Finding Finding, bool IsRepetition);
+internal sealed record LintNews(Finding Finding, bool IsRepetition);

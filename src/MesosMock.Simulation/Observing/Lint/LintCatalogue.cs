@@ -1,8 +1,7 @@
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>All rules of the linter.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public static class LintCatalogue
+internal static class LintCatalogue
 {
     private static readonly Func<LintRule>[] Rules =
     [
@@ -61,7 +60,6 @@ public static class LintCatalogue
     /// <param name="pattern">An id in any case, with or without wildcards.</param>
     public static string? FindProblem(string pattern)
     {
-        ArgumentNullException.ThrowIfNull(pattern);
         var glob = new Glob(pattern);
         if (All.Any(rule => glob.Matches(rule.Id, ignoreCase: true)))
         {

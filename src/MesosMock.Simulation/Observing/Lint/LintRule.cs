@@ -3,8 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>Describes a rule of the linter.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed record LintRuleInfo
+internal sealed record LintRuleInfo
 {
     /// <summary>The lint rule's id, such as <c>ACK-MISSING</c>.</summary>
     public required string Id { get; init; }

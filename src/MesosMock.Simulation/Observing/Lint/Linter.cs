@@ -8,8 +8,7 @@ namespace MesosMock.Simulation.Lint;
 /// runs without it. A framework's deadlines are in real time, which the host passes in.
 /// One caller at a time, the one that drives the cluster.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Linter
+internal sealed class Linter
 {
     // The linter remembers this many frameworks without a stream, and this many framework names.
     private const int RememberedMax = 1000;
@@ -93,7 +92,6 @@ public sealed class Linter
     /// <param name="isStalled">Whether the socket of a stream accepts no more bytes.</param>
     public void Tick(Func<string, bool> isStalled)
     {
-        ArgumentNullException.ThrowIfNull(isStalled);
         _lastTick = Now;
         if (Simulator.Breakpoints.IsStopped)
         {

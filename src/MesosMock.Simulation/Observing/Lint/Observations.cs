@@ -161,8 +161,7 @@ internal readonly record struct SeenEvent(
 
 /// <summary>Details of a request that only the web server knows.</summary>
 /// <param name="StreamId">The request's <c>Mesos-Stream-Id</c>; null without one.</param>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public abstract record SeenRequest(string? StreamId)
+internal abstract record SeenRequest(string? StreamId)
 {
     /// <summary>A request was refused as malformed.</summary>
     /// <param name="StreamId">The request's <c>Mesos-Stream-Id</c>; null without one.</param>

@@ -1,12 +1,11 @@
 // The namespace differs from the folder, because this public type was released in it.
-namespace MesosMock.Simulation.Waiting;
+namespace MesosMock.Simulation.Waits;
 
 /// <summary>
 /// A condition to wait for: <c>count(task(state=RUNNING)) == 6 and not event(ERROR)</c>. It
 /// observes the journal's entries one by one and is asked in between whether it holds.
 /// </summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class WaitExpression
+internal sealed class WaitExpression
 {
     private readonly WaitNode _root;
 
@@ -98,7 +97,6 @@ public sealed class WaitExpression
     /// <summary>Whether the expression holds now in a cluster.</summary>
     public bool IsMet(Cluster cluster)
     {
-        ArgumentNullException.ThrowIfNull(cluster);
         return IsMet(new WaitFacts(cluster.Count, cluster.Simulator));
     }
 
@@ -143,6 +141,5 @@ public sealed class WaitExpression
         _root.FindUnmatched(new KnownNames(simulator), mustHold: false).FirstOrDefault();
 
     /// <summary>The old, released name of <see cref="DescribeUnmet"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
     public IReadOnlyList<string> Misses() => DescribeUnmet();
 }

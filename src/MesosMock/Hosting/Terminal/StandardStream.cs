@@ -1,6 +1,5 @@
 using System.Runtime.InteropServices;
 using System.Text;
-using MesosMock.Server.Common;
 
 namespace MesosMock.Hosting;
 
