@@ -8,7 +8,7 @@ public sealed class OperatorCallsTests
 {
     /// <summary>SUBSCRIBE opens a stream and never reaches the table of handlers; the calls that
     /// read the state are answered from snapshots.</summary>
-    public static TheoryData HandledTypes => new TheoryData<CallType>(
+    public static IEnumerable<object?[]> HandledTypes => new TheoryData<CallType>(
         Enum.GetValues<CallType>().Where(type => type is not (
             CallType.Unknown or CallType.Subscribe or CallType.GetState or CallType.GetAgents
             or CallType.GetFrameworks or CallType.GetTasks or CallType.GetExecutors

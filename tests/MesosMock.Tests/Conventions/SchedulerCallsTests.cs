@@ -8,7 +8,7 @@ public sealed class SchedulerCallsTests
 {
     private const string Stream = "stream";
 
-    public static TheoryData HandledTypes => new TheoryData<CallType>(
+    public static IEnumerable<object?[]> HandledTypes => new TheoryData<CallType>(
         Enum.GetValues<CallType>()
             .Where(type => type is not (CallType.Unknown or CallType.Subscribe)));
 

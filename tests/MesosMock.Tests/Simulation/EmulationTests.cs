@@ -4,7 +4,7 @@ namespace MesosMock.Tests.Simulation;
 
 public class EmulationTests
 {
-    public static TheoryData Ends => new TheoryData<
+    public static IEnumerable<object?[]> Ends => new TheoryData<
         string, TaskState, TaskStatusSource, bool, TaskStatusReason?, string>
     {
         {

@@ -68,7 +68,7 @@ public sealed class FailureSourceTests
 
     public static TheoryData<string> SourceNames => [.. Sources.Keys];
 
-    public static TheoryData OperatorCalls => new TheoryData<OperatorCallType, string>
+    public static IEnumerable<object?[]> OperatorCalls => new TheoryData<OperatorCallType, string>
     {
         { OperatorCallType.MarkAgentGone, "agents gone" },
         { OperatorCallType.DrainAgent, "agents drain" },

@@ -6,7 +6,7 @@ public sealed class CheckValidationTests
 {
     private static readonly CommandInfo LastAction = new() { Value = "echo" };
 
-    public static TheoryData Checks => new TheoryData<CheckInfo, string?>
+    public static IEnumerable<object?[]> Checks => new TheoryData<CheckInfo, string?>
     {
         { new(), "CheckInfo must specify 'type'" },
         { new() { Type = CheckInfoType.Unknown }, "'UNKNOWN' is not a valid check type" },
@@ -48,7 +48,7 @@ public sealed class CheckValidationTests
         },
     };
 
-    public static TheoryData HealthChecks => new TheoryData<HealthCheck, string?>
+    public static IEnumerable<object?[]> HealthChecks => new TheoryData<HealthCheck, string?>
     {
         { new(), "HealthCheck must specify 'type'" },
         { new() { Type = HealthCheckType.Unknown }, "'UNKNOWN' is not a valid health check type" },

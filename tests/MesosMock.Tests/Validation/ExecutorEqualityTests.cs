@@ -59,7 +59,7 @@ public sealed class ExecutorEqualityTests
 
     private static DiscoveryInfo Discovery => Known.Discovery!;
 
-    public static TheoryData SameOnes => new TheoryData<string, ExecutorInfo>
+    public static IEnumerable<object?[]> SameOnes => new TheoryData<string, ExecutorInfo>
     {
         { "resources", Known with { Resources = Reverse(Known.Resources) } },
         { "uris", With(Command with { Uris = Reverse(Command.Uris) }) },
@@ -108,7 +108,7 @@ public sealed class ExecutorEqualityTests
         { "volume driver", With(Docker with { VolumeDriver = "d" }) },
     };
 
-    public static TheoryData OtherOnes => new TheoryData<string, ExecutorInfo>
+    public static IEnumerable<object?[]> OtherOnes => new TheoryData<string, ExecutorInfo>
     {
         { "type", Known with { Type = null } },
         { "name", Known with { Name = "n" } },

@@ -8,7 +8,7 @@ public sealed class ExecutorValidationTests
     private static readonly TaskFixture Fixture = new();
     private static readonly ContainerInfo Mesos = new() { Type = ContainerInfoType.Mesos };
 
-    public static TheoryData Mistakes => new TheoryData<ExecutorInfo, string>
+    public static IEnumerable<object?[]> Mistakes => new TheoryData<ExecutorInfo, string>
     {
         {
             GroupExecutor with { Command = new() },

@@ -26,7 +26,7 @@ public sealed class OfferConstraintsFilterTests
         },
     };
 
-    public static TheoryData Predicates => new TheoryData<
+    public static IEnumerable<object?[]> Predicates => new TheoryData<
         string, AttributeConstraintPredicate, bool>
     {
         { "rack", new() { Exists = new() }, true },

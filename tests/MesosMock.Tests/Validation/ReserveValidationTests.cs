@@ -10,7 +10,7 @@ public sealed class ReserveValidationTests
         Reservations = [new() { Type = ResourceReservationInfoType.Static, Role = "eng" }],
     };
 
-    public static TheoryData ReserveMistakes => new TheoryData<Resource, string>
+    public static IEnumerable<object?[]> ReserveMistakes => new TheoryData<Resource, string>
     {
         { Plain, "Resource disk(allocated: eng):64 is not dynamically reserved" },
         {

@@ -21,7 +21,7 @@ public sealed class ResourceValidationTests
     private static readonly ResourceReservationInfo Dynamic =
         new() { Type = ResourceReservationInfoType.Dynamic, Role = "eng", Principal = "p" };
 
-    public static TheoryData Values => new TheoryData<Resource, string>
+    public static IEnumerable<object?[]> Values => new TheoryData<Resource, string>
     {
         { Cpus with { Name = "" }, "Empty resource name" },
         { Cpus with { Type = (ValueKind)9 }, "Invalid resource type" },
@@ -44,7 +44,7 @@ public sealed class ResourceValidationTests
         },
     };
 
-    public static TheoryData DisksAndShares => new TheoryData<Resource, string>
+    public static IEnumerable<object?[]> DisksAndShares => new TheoryData<Resource, string>
     {
         { Cpus with { Disk = new() }, "DiskInfo should not be set for cpus resource" },
         {
@@ -61,7 +61,7 @@ public sealed class ResourceValidationTests
         { Disk with { Shared = new() }, "Only persistent volumes can be shared" },
     };
 
-    public static TheoryData Reservations => new TheoryData<Resource, string>
+    public static IEnumerable<object?[]> Reservations => new TheoryData<Resource, string>
     {
         { Cpus with { Role = "/x" }, "Role '/x' cannot start with a slash" },
         {

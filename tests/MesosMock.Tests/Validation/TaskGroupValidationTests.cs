@@ -10,7 +10,7 @@ public sealed class TaskGroupValidationTests
     private static readonly ContainerInfo Mesos = new() { Type = ContainerInfoType.Mesos };
     private static readonly LinuxInfo OwnCgroups = new() { ShareCgroups = false };
 
-    public static TheoryData TaskMistakes => new TheoryData<TaskInfo, string>
+    public static IEnumerable<object?[]> TaskMistakes => new TheoryData<TaskInfo, string>
     {
         { GroupTask with { Resources = [] }, "Task uses no resources" },
         { GroupTask with { Executor = null }, "'TaskInfo.executor' must be set" },
@@ -41,7 +41,7 @@ public sealed class TaskGroupValidationTests
         },
     };
 
-    public static TheoryData ExecutorMistakes => new TheoryData<ExecutorInfo, string>
+    public static IEnumerable<object?[]> ExecutorMistakes => new TheoryData<ExecutorInfo, string>
     {
         { GroupExecutor with { FrameworkId = null }, "'ExecutorInfo.framework_id' must be set" },
         { GroupExecutor with { Type = null }, "'ExecutorInfo.type' must be set" },

@@ -22,7 +22,7 @@ public sealed class TaskValidationTests
 
     private static readonly LinuxInfo OwnCgroups = new() { ShareCgroups = false };
 
-    public static TheoryData Fields => new TheoryData<TaskInfo, string>
+    public static IEnumerable<object?[]> Fields => new TheoryData<TaskInfo, string>
     {
         { Basic with { TaskId = new("") }, "ID must not be empty" },
         { Basic with { TaskId = new("a/b") }, "'a/b' contains invalid characters" },
@@ -66,7 +66,7 @@ public sealed class TaskValidationTests
         },
     };
 
-    public static TheoryData ResourceMistakes => new TheoryData<TaskInfo, string>
+    public static IEnumerable<object?[]> ResourceMistakes => new TheoryData<TaskInfo, string>
     {
         {
             Basic with { Resources = Wire("cpus:1;gpus:0.5") },
@@ -112,7 +112,7 @@ public sealed class TaskValidationTests
         },
     };
 
-    public static TheoryData Limits => new TheoryData<TaskInfo, string>
+    public static IEnumerable<object?[]> Limits => new TheoryData<TaskInfo, string>
     {
         {
             Basic with { Limits = [new("disk", new(1))] },

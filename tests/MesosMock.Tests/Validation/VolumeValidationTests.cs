@@ -13,7 +13,7 @@ public sealed class VolumeValidationTests
         Disk = new() { Source = new() { Type = ResourceDiskInfoSourceType.Raw } },
     };
 
-    public static TheoryData CreateMistakes => new TheoryData<Resource, string>
+    public static IEnumerable<object?[]> CreateMistakes => new TheoryData<Resource, string>
     {
         {
             Reserved,
@@ -77,7 +77,7 @@ public sealed class VolumeValidationTests
         },
     };
 
-    public static TheoryData ResizeMistakes => new TheoryData<OfferOperation, string>
+    public static IEnumerable<object?[]> ResizeMistakes => new TheoryData<OfferOperation, string>
     {
         {
             Grow(Persistent, Reserved with { Scalar = new(0) }),
@@ -131,7 +131,7 @@ public sealed class VolumeValidationTests
         },
     };
 
-    public static TheoryData DiskMistakes => new TheoryData<OfferOperation, string>
+    public static IEnumerable<object?[]> DiskMistakes => new TheoryData<OfferOperation, string>
     {
         {
             CreateDisk(Raw with { ProviderId = null }, ResourceDiskInfoSourceType.Mount, "fast"),
