@@ -209,7 +209,7 @@ internal sealed class RemoteCluster
                 var snapshot = await next.ConfigureAwait(false);
                 _actions.Known = snapshot.Actions;
                 ApplySnapshot(snapshot, feed.Run);
-                ReportProblem(feed.Mismatch);
+                ReportProblem("");
                 var checks = _checks.RefreshAsync(_snapshots, _stop.Token);
                 await MarkIfStaleAsync(checks).ConfigureAwait(false);
                 await checks.ConfigureAwait(false);

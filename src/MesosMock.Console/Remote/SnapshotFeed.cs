@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using MesosMock.Client;
 using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;
@@ -13,8 +14,6 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
 
     private SnapshotReader _reader = new();
     private string _part = "";
-    private string _version = "";
-    private IReadOnlyList<string> _actions = [];
 
     /// <summary>An ID that changes each time the mock restarts; empty before the first
     /// snapshot.</summary>
@@ -22,26 +21,6 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
 
     /// <inheritdoc cref="IOfferDescriptions.Described"/>
     public string? Described { get; set; }
-
-    /// <summary>Features that only the mock or only the console has; may be empty.</summary>
-    public string Mismatch
-    {
-        get
-        {
-            string[] known = [.. ActionCatalogue.InfosWithAliases.Select(info => info.Name)];
-            string[] parts =
-            [
-                .. ListNames("this console cannot show", _reader.Unknown),
-                .. ListNames("this console has no action", _actions.Except(known)),
-                .. ListNames("the mock has no", _reader.Untold),
-                .. ListNames("the mock has no action", known.Except(_actions)),
-            ];
-            return parts.Length == 0 ? "" : $"{Versions}: {string.Join("; ", parts)}";
-        }
-    }
-
-    private string Versions =>
-        $"the mock is version {_version}, this console {ProgramVersion.Text}";
 
     /// <summary>Waits for the next snapshot; throws if there is none.</summary>
     public async Task<ClusterSnapshot> NextAsync(CancellationToken cancellation)
@@ -57,14 +36,27 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
             }
         }
 
-        _actions = snapshots[^1].Actions;
         return snapshots[^1];
     }
 
-    private static IEnumerable<string> ListNames(string prefix, IEnumerable<string> names)
+    /// <summary>Says why a console cannot read the snapshots of a mock; null if it can. A build
+    /// that does not know its commit is taken at its version.</summary>
+    public static string? FindMismatch(
+        (string Version, string? Commit) mock, (string Version, string? Commit) console)
     {
-        var list = string.Join(", ", names.Where(name => name.Length > 0));
-        return list.Length == 0 ? [] : [$"{prefix} {list}"];
+        const string Remedy = "use the same version for both";
+        if (mock.Version != console.Version)
+        {
+            return $"the mock is version {mock.Version}, this console {console.Version}: {Remedy}";
+        }
+
+        if (mock.Commit is null || console.Commit is null || mock.Commit == console.Commit)
+        {
+            return null;
+        }
+
+        return $"the mock is version {mock.Version} ({mock.Commit}), "
+            + $"this console {console.Version} ({console.Commit}): {Remedy}";
     }
 
     private async Task<byte[]> ReadPartAsync(CancellationToken cancellation)
@@ -78,18 +70,19 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         }
 
         using var response = await control.OpenAsync(route, timeout.Token).ConfigureAwait(false);
-        var format = HeaderOf(response, SnapshotHeaders.Format);
-        if (response.StatusCode != HttpStatusCode.OK || format is null)
+        if (response.StatusCode != HttpStatusCode.OK
+            || HeaderOf(response, SnapshotHeaders.Version) is not { } version
+            || HeaderOf(response, SnapshotHeaders.Format) is not { } format)
         {
             throw new ConnectionProblemException(
                 await ExplainAsync(response, timeout.Token).ConfigureAwait(false));
         }
 
-        _version = HeaderOf(response, SnapshotHeaders.Version) ?? "unknown";
-        if (format != $"{SnapshotWriter.Format}")
+        // Each answer is checked, since another mock may have taken the address.
+        var commit = format == SnapshotHeaders.NoCommit ? null : format;
+        if (FindMismatch((version, commit), (ProgramVersion.Text, SourceCommit.Text)) is { } other)
         {
-            throw new ConnectionProblemException(
-                $"{Versions}: use the same version for both");
+            throw new ConnectionProblemException(other);
         }
 
         Run = HeaderOf(response, SnapshotHeaders.Run) ?? "";
@@ -137,9 +130,7 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
         var text = await response.Content.ReadAsStringAsync(cancellation).ConfigureAwait(false);
         if (TextOf(text, "error") is { } error)
         {
-            return response.StatusCode == HttpStatusCode.NotFound
-                ? $"the mock at {address.Text} is older than this console; use a newer version"
-                : $"{address.Text} refuses: {error}";
+            return $"{address.Text} refuses: {error}";
         }
 
         // Every Mesos master has this endpoint, and a mock identifies itself there.

@@ -1,3 +1,4 @@
+using MesosMock.Client;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -35,7 +36,7 @@ internal sealed class ConsoleHandler(EndpointServices services)
         var headers = context.Response.Headers;
         headers.CacheControl = "no-store";
         headers[SnapshotHeaders.Version] = ProgramVersion.Text;
-        headers[SnapshotHeaders.Format] = $"{SnapshotWriter.Format}";
+        headers[SnapshotHeaders.Format] = SourceCommit.Text ?? SnapshotHeaders.NoCommit;
         headers[SnapshotHeaders.Run] = _run;
         headers[SnapshotHeaders.Part] = connection.Part;
         await PlainResponse.SendAsync(

@@ -48,9 +48,11 @@ internal static class SnapshotHeaders
     /// <summary>The header with the program's version: <see cref="ProgramVersion"/>.</summary>
     public const string Version = "MesosMock-Version";
 
-    /// <summary>The header with the snapshot format's version:
-    /// <see cref="SnapshotWriter.Format"/>.</summary>
+    /// <summary>The header with the commit of the mock's sources, since any commit may change the
+    /// format; <see cref="NoCommit"/> for sources without a history.</summary>
     public const string Format = "MesosMock-Format";
+
+    public const string NoCommit = "unknown";
 
     /// <summary>The header that identifies the mock's run, within which journal entries, calls and
     /// events are numbered.</summary>

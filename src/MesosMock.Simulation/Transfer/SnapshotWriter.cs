@@ -7,9 +7,6 @@ namespace MesosMock.Simulation.Transfer;
 /// </summary>
 internal sealed class SnapshotWriter
 {
-    /// <summary>The version of the snapshot format; other versions cannot be read at all.</summary>
-    public const int Format = 1;
-
     private const int PieceSize = 64 * 1024;
 
     private readonly SharedObjects _objects = new();

@@ -1,7 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using System.Text;
 using MesosMock.Console.Data;
+using MesosMock.Simulation.Transfer;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;
@@ -218,17 +220,74 @@ public sealed class RemoteClusterTests
             $"http://127.0.0.1:{port} is not a MesosMock (HTTP 404); a proxy is the likely cause; "
             + "trying again in 1 s");
 
-        while (!told.IsCompleted)
+        await AnswerUntilAsync(told, listener, "404 Not Found");
+    }
+
+    [Fact]
+    public async Task A_remote_console_names_both_versions_if_another_one_replaces_its_mock()
+    {
+        var first = await OwnMaster.StartInRealTimeAsync();
+        await using var looker = Looker.At(first.Port);
+        var before = await looker.UntilAsync(_ => true);
+        await first.DisposeAsync();
+        using var other = new TcpListener(IPAddress.Loopback, first.Port);
+        other.Start();
+
+        var told = looker.UntilProblemAsync(
+            $"the mock is version 99.0.0, this console {ProgramVersion.Text}: use the same version "
+            + "for both; trying again in 2 s");
+        await AnswerUntilAsync(
+            told, other, "200 OK\r\nMesosMock-Version: 99.0.0\r\nMesosMock-Format: 1");
+
+        Assert.Equal(before.Master.Info.Id, looker.Cluster.Newest?.Master.Info.Id);
+    }
+
+    [Theory]
+    [InlineData("1.2.0", "aaaaaaa", "aaaaaaa", null)]
+    [InlineData("1.2.0", null, "aaaaaaa", null)]
+    [InlineData("1.2.0", "aaaaaaa", null, null)]
+    [InlineData("1.2.0", "bbbbbbb", "aaaaaaa", "1.2.0 (bbbbbbb), this console 1.2.0 (aaaaaaa)")]
+    [InlineData("1.1.0", null, "aaaaaaa", "1.1.0, this console 1.2.0")]
+    [InlineData("1.10.0", "aaaaaaa", "aaaaaaa", "1.10.0, this console 1.2.0")]
+    public void A_remote_console_needs_a_mock_of_its_own_version_and_commit(
+        string version, string? ofMock, string? ofConsole, string? named)
+    {
+        var mismatch = SnapshotFeed.FindMismatch((version, ofMock), ("1.2.0", ofConsole));
+
+        Assert.Equal(
+            named is null ? null : $"the mock is version {named}: use the same version for both",
+            mismatch);
+    }
+
+    [Fact]
+    public async Task Snapshots_name_the_version_and_the_commit_that_the_program_prints()
+    {
+        await using var master = await OwnMaster.StartAsync();
+        using var control = new ControlClient(new Uri($"http://127.0.0.1:{master.Port}"));
+
+        using var response = await control.OpenAsync("console", default);
+
+        var version = Assert.Single(response.Headers.GetValues(SnapshotHeaders.Version));
+        var commit = Assert.Single(response.Headers.GetValues(SnapshotHeaders.Format));
+        var end = commit == SnapshotHeaders.NoCommit ? "" : $" ({commit})";
+        Assert.Equal(MesosMock.CommandLine.ProgramBuild.Text, $"mesosmock {version}{end}");
+    }
+
+    /// <summary>Gives each request the same answer without a body, until a task ends.</summary>
+    private static async Task AnswerUntilAsync(Task done, TcpListener listener, string head)
+    {
+        var answer = $"HTTP/1.1 {head}\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+        var next = listener.AcceptTcpClientAsync();
+        while (await Task.WhenAny(done, next) == next)
         {
-            using var client = await listener.AcceptTcpClientAsync();
+            using var client = await next;
             var stream = client.GetStream();
             _ = await stream.ReadAsync(new byte[4096]);
-            await stream.WriteAsync(
-                "HTTP/1.1 404 Not Found\r\nContent-Length: 0\r\nConnection: close\r\n\r\n"u8
-                    .ToArray());
+            await stream.WriteAsync(Encoding.ASCII.GetBytes(answer));
+            next = listener.AcceptTcpClientAsync();
         }
 
-        await told;
+        await done;
     }
 
     /// <summary>Polls a remote console's data sources until they show what a test
