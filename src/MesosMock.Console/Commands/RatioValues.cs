@@ -34,7 +34,7 @@ internal sealed class RatioValues(TimeProvider time)
 
     public string TextOf(RatioRow row) => SettingText.TextOf(_values[row.Key]);
 
-    /// <summary>A row's value; null for a setting that an older mock lacks.</summary>
+    /// <summary>A row's value; null before the first snapshot.</summary>
     public RatioValue? ValueOf(RatioRow row) => _values.GetValueOrDefault(row.Key);
 
     public void Update(ClusterView view)
@@ -43,7 +43,7 @@ internal sealed class RatioValues(TimeProvider time)
         var awaitsAnswer = _changeSentAt is { } sent && time.GetElapsedTime(sent) <= AnswerTime;
         if (!awaitsAnswer)
         {
-            foreach (var (key, value) in view.RatioValues.Concat(view.Amounts))
+            foreach (var (key, value) in view.RatioValues)
             {
                 _values[key] = value;
             }
@@ -78,7 +78,7 @@ internal sealed class RatioValues(TimeProvider time)
             return null;
         }
 
-        foreach (var ratio in _view.TemporaryRatios.Concat(_view.TemporaryAmounts))
+        foreach (var ratio in _view.TemporaryRatios)
         {
             if (ratio.Name == row.Key)
             {

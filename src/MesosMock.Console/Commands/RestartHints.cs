@@ -52,7 +52,7 @@ internal static class RestartHints
     /// <returns>Null if no framework of an earlier cluster is connected.</returns>
     public static ToneText? WarnOfEarlierId(ConsoleContext context)
     {
-        if (context.IsReadOnly || context.View is not { Origin: { } origin } view
+        if (context.IsReadOnly || context.View is not { Origin: var origin } view
             || view.HasActions)
         {
             return null;

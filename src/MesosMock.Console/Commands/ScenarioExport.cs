@@ -6,9 +6,6 @@ internal static class ScenarioExport
     public const string Command = "scenario export";
 
     private const string OneStory = "this one";
-
-    // Versions up to 0.10.0 take this word for one story.
-    private const string ReleasedOneStory = "story";
     private const string WholeRun = "all";
 
     public static readonly (string Name, string Text) Hint =
@@ -57,7 +54,7 @@ internal static class ScenarioExport
         return new Form($"export as a test: {story.Title}", fields, texts =>
         {
             var scope = texts[1].ToLowerInvariant();
-            if (scope is not (OneStory or ReleasedOneStory or WholeRun))
+            if (scope is not (OneStory or WholeRun))
             {
                 context.Refuse($"failures to export: type \"{OneStory}\" or \"{WholeRun}\"");
                 return;

@@ -211,7 +211,7 @@ internal static class StatusLine
         {
             { Kind: ActiveChangeKind.Fault } when countOfKind > 1 => $"{countOfKind:N0} faults",
             { Kind: ActiveChangeKind.Breakpoint } => Counts.Of(countOfKind, "breakpoint"),
-            { IsPause: true } when view.Breaks?.Current is not null => $"{line} at a breakpoint",
+            { IsPause: true } when view.Breaks.Current is not null => $"{line} at a breakpoint",
             _ => line,
         };
     }

@@ -40,7 +40,7 @@ internal sealed class VerdictList
         var present = view.Stories.Select(story => story.Id).ToHashSet();
         present.UnionWith(entries.Select(entry => entry.Id));
         var gone = _current.Where(entry => MayOutliveCluster(entry) && !present.Contains(entry.Id));
-        if (view.Origin?.Resets > _view?.Origin?.Resets)
+        if (view.Origin.Resets > _view?.Origin.Resets)
         {
             _earlier = [];
             _exported.Clear();

@@ -19,8 +19,7 @@ internal static partial class OutputLines
     public static Tone ToneOf(OutputLine line) =>
         line.Source == OutputSource.Mock ? Tone.Accent : Tone.Text;
 
-    /// <summary>Writes when the mock read a line; nothing if an older mock has not said so.
-    /// </summary>
+    /// <summary>Writes when the mock read a line; nothing for a line without a time.</summary>
     public static TextLine WriteTime(OutputLine output, TextLine line) => output.At == default
         ? line
         : line.In(Tone.Dim).Add(JournalTrail.TimeOf(output.At.Time), TimeFormat);

@@ -89,11 +89,8 @@ internal static class StoryText
     }
 
     /// <summary>A finding whose message is the verdict's reason keeps only its rule.</summary>
-    public static StoryStep BesideVerdict(StoryStep step, ActionStory story)
-    {
-        var finding = step.Kind == StoryStepKind.Finding
-            ? step.Finding ?? OlderMockText.ReadFinding(step.Text)
-            : null;
-        return finding?.Message == story.Summary ? step with { Text = finding.Title } : step;
-    }
+    public static StoryStep BesideVerdict(StoryStep step, ActionStory story) =>
+        step.Finding is { } finding && finding.Message == story.Summary
+            ? step with { Text = finding.Title }
+            : step;
 }

@@ -85,11 +85,13 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         var first = Enumerable.Range(0, Model.Count).FirstOrDefault(IsLater, Model.Count);
         Model.Select(first);
         Model.Top = first;
-        if (_lines is [var oldest, ..] && oldest.At == default)
+        if (context.View?.Scheduler is { IsWithheld: true })
         {
-            context.Notify("this mock is too old to tell the time of a line", Tone.Lost);
+            // The pane's only line says why there is no output.
+            return;
         }
-        else if (first == Model.Count)
+
+        if (first == Model.Count)
         {
             context.Notify("the framework has written nothing since the story began", Tone.Lost);
         }

@@ -99,7 +99,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     protected override IReadOnlyList<RatioRow> RowsOf(ClusterView view)
     {
         _values.Update(view);
-        _rows = [.. RatioRow.All.Where(row => _values.ValueOf(row) is not null)];
+        _rows = [.. RatioRow.All];
         return _rows;
     }
 

@@ -41,10 +41,8 @@ internal sealed class TaskFollower
     private static bool IsAlive(TaskView task) =>
         !task.State.IsTerminal() && task.State != TaskState.Unreachable;
 
-    /// <summary>Finds a later live task of the same replica. An older mock sends no replicas, so
-    /// the names must then be equal.</summary>
+    /// <summary>Finds a later live task of the same replica.</summary>
     private static TaskView? FindReplacement(TaskView ended, ClusterView view) =>
         (view.FindFramework(ended.FrameworkId)?.Tasks ?? default).FirstOrDefault(task =>
-            task.Replica == ended.Replica && task.LaunchedAt > ended.LaunchedAt && IsAlive(task)
-            && (task.Replica > 0 || task.Info.Name == ended.Info.Name));
+            task.Replica == ended.Replica && task.LaunchedAt > ended.LaunchedAt && IsAlive(task));
 }

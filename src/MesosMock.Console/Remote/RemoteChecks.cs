@@ -59,8 +59,7 @@ internal sealed class RemoteChecks(
     {
     }
 
-    /// <summary>Resets the check state, because the remote mock was restarted, perhaps in another
-    /// version.</summary>
+    /// <summary>Resets the check state, because the remote mock was restarted.</summary>
     public void BeginRun()
     {
         _list = null;
@@ -94,10 +93,6 @@ internal sealed class RemoteChecks(
             _runs = [.. ended.Concat(newer).TakeLast(CheckRun.KeptMax)];
             _unavailable = listing.Unavailable;
         }
-        catch (ControlException error) when (error.Status == 404)
-        {
-            _unavailable = "no checks: the mock is older than this console; upgrade the mock";
-        }
         catch (Exception error) when (IsFailedRequest(error))
         {
             // If the error persists, the request for the next snapshot reports it.
@@ -122,9 +117,9 @@ internal sealed class RemoteChecks(
         {
             Number = run.Number,
             FrameworkId = new(run.FrameworkId),
-            State = StateOf(run),
+            State = StateOf<CheckState>(run.State),
             Sentence = run.Explanation,
-            OwnSummary = HasOwnSummary(run) ? run.Summary : null,
+            OwnSummary = run.HasOwnSummary is true ? run.Summary : null,
             Story = run.Story,
             StartEntry = run.StartSeq,
             LastEntry = run.EndSeq ?? long.MaxValue,
@@ -135,26 +130,12 @@ internal sealed class RemoteChecks(
             Steps = [.. run.Steps?.Select(StepOf) ?? []],
         };
 
-    private static bool HasOwnSummary(ListedRun run) =>
-        run.HasOwnSummary ?? OlderMockText.IsOwnSummary(run.Summary, run.Explanation);
+    private static StepView StepOf(ListedStep step) =>
+        new(step.Step, step.Text, StateOf<StepState>(step.State), step.Detail);
 
-    private static StepView StepOf(ListedStep step)
-    {
-        var isKnown = Enum.TryParse<StepState>(step.State, ignoreCase: true, out var state);
-        return new(step.Step, step.Text, isKnown ? state : StepState.Unclear, step.Detail);
-    }
-
-    private static CheckState StateOf(ListedRun run)
-    {
-        var name = run.State.Replace("_", "", StringComparison.Ordinal);
-        if (Enum.TryParse<CheckState>(name, ignoreCase: true, out var state))
-        {
-            return state;
-        }
-
-        // A newer mock may have states that this console does not know.
-        return run.EndSeq is null ? CheckState.Playing : CheckState.Unclear;
-    }
+    private static T StateOf<T>(string word)
+        where T : struct, Enum =>
+        Enum.Parse<T>(word.Replace("_", "", StringComparison.Ordinal), ignoreCase: true);
 
     private void Send(Func<CancellationToken, Task> request) => post(async cancellation =>
     {

@@ -207,7 +207,6 @@ internal sealed class RemoteCluster
                 var next = feed.NextAsync(_stop.Token);
                 await MarkIfStaleAsync(next).ConfigureAwait(false);
                 var snapshot = await next.ConfigureAwait(false);
-                _actions.Known = snapshot.Actions;
                 ApplySnapshot(snapshot, feed.Run);
                 ReportProblem("");
                 var checks = _checks.RefreshAsync(_snapshots, _stop.Token);
@@ -222,7 +221,7 @@ internal sealed class RemoteCluster
         }
         catch (Exception error) when (error is HttpRequestException or IOException
             or FormatException or JsonException or InvalidOperationException
-            or KeyNotFoundException or OperationCanceledException)
+            or ArgumentException or KeyNotFoundException or OperationCanceledException)
         {
             // The mock has stopped, or is too slow to work with.
             return _address.Explain(error);

@@ -452,8 +452,8 @@ internal sealed class LastingNames
         }
     }
 
-    /// <summary>An older mock does not say how to find a task again, and no mock does for very
-    /// many. A name that one task at a time has is still better than an id.</summary>
+    /// <summary>An action on very many tasks does not say how to find them again. A name that one
+    /// task at a time has is still better than an id.</summary>
     /// <returns>Null if the text is no id of such a task.</returns>
     private string? FindOwnName(string id)
     {

@@ -47,6 +47,7 @@ internal static class RepeatedStops
         {
             Outcome = story.Outcome,
             End = story.End,
+            Summary = story.Summary,
             Judgement = story.Judgement,
             CauseAtStop = story.CauseAtStop,
             OpenProblem = Shift(story.OpenProblem, -distance),

@@ -29,7 +29,6 @@ internal sealed class StepList
     // Maps the number of a fault's rule in the past run to its number in the scenario.
     private readonly Dictionary<int, int> _newRuleNumbers = [];
     private int _newRules;
-    private int _lastRule;
 
     // The last time at which a fault of the steps so far starts or ends by itself.
     private Instant _lastPlannedChange;
@@ -70,7 +69,6 @@ internal sealed class StepList
         }
 
         Speed = view.Options.Speed;
-        _lastRule = view.Options.Faults.Count;
         var actions = InOrder(repeated.Actions.Concat(run.Actions));
         var exported = actions.FindAll(IsExported);
         _jumps = exported.FindAll(action => action.Facts.TimeJump > TimeSpan.Zero);
@@ -184,7 +182,7 @@ internal sealed class StepList
             _undoable.RemoveAt(_undoable.FindLastIndex(done => ReferenceEquals(done, undone)));
         }
 
-        var rule = TrackAddedRule(action);
+        var rule = FindAddedRule(action);
         var isPartOfStop = TryEndStop(action, undone);
         _hasPaused |= action.Name == "time pause";
         if (isPartOfStop || IsDebugging(undone ?? action) || !isExported)
@@ -431,24 +429,11 @@ internal sealed class StepList
     }
 
     /// <summary>The number of the fault rule that an action has added; null for none.</summary>
-    private int? TrackAddedRule(DoneAction action)
-    {
-        if (action.Parsed.Action == ClusterActions.FailOverMaster)
-        {
-            // A failover action adds a fault rule, whose number older mocks did not record.
-            _lastRule = action.Facts.RuleAdded ?? (_lastRule + 1);
-            return _lastRule;
-        }
-
-        if (action.Parsed.Action is AddFault or FaultShortcut
-            && action.Facts.RuleAdded is { } number)
-        {
-            _lastRule = number;
-            return _lastRule;
-        }
-
-        return null;
-    }
+    private static int? FindAddedRule(DoneAction action) =>
+        action.Parsed.Action is AddFault or FaultShortcut
+        || action.Parsed.Action == ClusterActions.FailOverMaster
+            ? action.Facts.RuleAdded
+            : null;
 
     private string AllocateId(DoneAction action)
     {

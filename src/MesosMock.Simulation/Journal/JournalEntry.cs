@@ -133,11 +133,10 @@ internal readonly record struct JournalEntry
     internal int? RuleNumber => Kind == JournalKind.Fault ? Count : null;
 }
 
-/// <summary>What happened to an event stream. Snapshots store these values by number, so add new
-/// values at the end.</summary>
+/// <summary>What happened to an event stream.</summary>
 internal enum StreamChange
 {
-    /// <summary>The journal entry is not about a stream, or is from an older mock.</summary>
+    /// <summary>The journal entry is not about a stream.</summary>
     None,
     SubscribeAttempted,
     CallAtDeposedMaster,

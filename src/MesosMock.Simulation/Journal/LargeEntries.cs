@@ -92,8 +92,25 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
         return entry.Content is ActionSummary action ? bytes + SizeOf(action.Facts) : bytes;
     }
 
-    private static JournalEntry Shorten(in JournalEntry entry) =>
-        Clip(entry, ShortLength) with { LaunchedNames = [], Content = null, IsShortened = true };
+    private static JournalEntry Shorten(in JournalEntry entry) => Clip(entry, ShortLength) with
+    {
+        LaunchedNames = [],
+        Content = entry.Content is ActionSummary action ? Shorten(action) : null,
+        IsShortened = true,
+    };
+
+    /// <summary>An export still repeats an action with a short line, whatever it has hit.</summary>
+    private static ActionSummary? Shorten(ActionSummary action)
+    {
+        if (action.Line.Length > ShortLength)
+        {
+            return null;
+        }
+
+        var undone = Clip(action.Facts.UndoneLine, ShortLength);
+        var facts = action.Facts with { Tasks = [], Agents = [], UndoneLine = undone };
+        return new(action.Line, Clip(action.Text, ShortLength), action.IsRefusal, facts);
+    }
 
     private static long SizeOf(string? text) => (long)sizeof(char) * (text?.Length ?? 0);
 

@@ -21,20 +21,8 @@ internal sealed record ActionSummary(string Line, string Text, bool IsRefusal, A
     /// <param name="action">The entry of an action.</param>
     /// <param name="note">A later entry.</param>
     /// <returns>Null if the later entry is not the note about this action.</returns>
-    public static ActionSummary? Find(in JournalEntry action, in JournalEntry note)
-    {
-        if (note.Kind != JournalKind.Note)
-        {
-            return null;
-        }
-
-        if (note.Content is ActionSummary summary)
-        {
-            return summary.Line == action.Detail ? summary : null;
-        }
-
-        return OlderMockText.ReadActionSummary(action.Detail ?? "", note.Detail ?? "");
-    }
+    public static ActionSummary? Find(in JournalEntry action, in JournalEntry note) =>
+        note.Content is ActionSummary summary && summary.Line == action.Detail ? summary : null;
 
     public string ToNoteText() => IsRefusal ? $"{Line}: refused: {Text}" : $"{Line}: {Text}";
 }
@@ -141,10 +129,10 @@ internal sealed record AgentChange(string Text, string Summary, string PluralSum
     public static AgentChange LostEndOfTask(string taskId) =>
         FromState("down, and loses the end of task").WithObject(taskId);
 
-    /// <summary>What a note about an agent says after the agent's name.</summary>
-    public static string? TextOf(in JournalEntry note) => note.Content is AgentChange change
-        ? change.Text
-        : OlderMockText.ReadAgentChange(note.Detail);
+    /// <summary>What a note about an agent says after the agent's name; all of a shortened note.
+    /// </summary>
+    public static string? TextOf(in JournalEntry note) =>
+        note.Content is AgentChange change ? change.Text : note.Detail;
 
     private static AgentChange FromVerb(string words) => new(words, words, words);
 

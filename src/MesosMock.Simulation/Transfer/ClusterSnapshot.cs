@@ -6,10 +6,6 @@ namespace MesosMock.Simulation.Transfer;
 /// journal entries, calls and events.</summary>
 internal sealed record ClusterSnapshot
 {
-    // The list of actions is the same object in each snapshot, so that it is sent once.
-    private static readonly string[] KnownActions =
-        [.. ActionCatalogue.InfosWithAliases.Select(info => info.Name)];
-
     /// <summary>The snapshot of the cluster's state.</summary>
     public required ClusterView View { get; init; }
 
@@ -25,9 +21,6 @@ internal sealed record ClusterSnapshot
     /// <summary>New calls and events, oldest first; some may be left out.</summary>
     public IReadOnlyList<TrafficRecord> Traffic { get; init; } = [];
 
-    /// <summary>The names of the actions that the mock has.</summary>
-    public IReadOnlyList<string> Actions { get; private init; } = KnownActions;
-
     internal static ClusterSnapshot Copy(ViewCodec codec, ClusterSnapshot? source) => new()
     {
         View = codec.Shared(Shapes.Cluster, source?.View),
@@ -35,7 +28,6 @@ internal sealed record ClusterSnapshot
         Totals = codec.Part(source?.Totals ?? default, TrafficCopies.Of),
         TrafficMissed = codec.Number(source?.TrafficMissed),
         Traffic = codec.List(source?.Traffic, TrafficCopies.Of),
-        Actions = codec.Shared(Shapes.Names, (string[]?)source?.Actions),
     };
 }
 

@@ -32,27 +32,10 @@ internal static class ExpectationCopies
         HasNoTimeLimit = codec.Flag(source?.HasNoTimeLimit),
     };
 
-    /// <summary>An older mock sends its statements only as keys of its configuration.</summary>
-    public static FrameworkDesign DesignOf(IReadOnlyList<KeyValuePair<string, string>> keys)
-    {
-        var design = new FrameworkDesign();
-        foreach (var key in ExpectationKey.All)
-        {
-            var path = $"{FrameworkDesign.Table}.{key.Name}";
-            var text = keys.FirstOrDefault(pair => pair.Key == path).Value?.Trim('"');
-            if (text is not null && key.Type.Check(text) is null)
-            {
-                design = key.Write(design, text);
-            }
-        }
-
-        return design;
-    }
-
     public static ExpectationChanges CopyChanges(ViewCodec codec, ExpectationChanges? source)
     {
         IReadOnlyList<KeyValuePair<string, string>>? values = source?.Values;
-        return new([.. codec.List(values, RecordCopies.Of, "source.Values")])
+        return new([.. codec.List(values, RecordCopies.Of)])
         {
             EarlierTimeout = codec.NumberOrNull(source?.EarlierTimeout),
         };

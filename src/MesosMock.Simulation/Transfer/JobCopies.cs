@@ -34,7 +34,7 @@ internal static class JobCopies
         codec.NumberOrNull(source?.State),
         codec.NumberOrNull(source?.EndedAt))
     {
-        TaskName = codec.TextOrNull(source?.TaskName),
+        TaskName = codec.Text(source?.TaskName),
         TaskHasTwin = codec.Flag(source?.TaskHasTwin),
     };
 }

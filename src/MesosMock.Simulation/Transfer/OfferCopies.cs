@@ -5,8 +5,7 @@ internal static class OfferCopies
 {
     public static OfferReport CopyReport(ViewCodec codec, OfferReport? source) => new()
     {
-        Ended = codec.List(
-            source?.Ended, (part, offer) => part.Shared(Shapes.EndedOffer, offer, "offer")),
+        Ended = codec.List(source?.Ended, (part, offer) => part.Shared(Shapes.EndedOffer, offer)),
         Agents = codec.List(source?.Agents, CopyAgentNote),
         Warnings = codec.List(source?.Warnings, CopyNote),
         Description = codec.PartOrNull(source?.Description, CopyDescription),
@@ -21,7 +20,7 @@ internal static class OfferCopies
 
     private static AgentOfferNote CopyAgentNote(ViewCodec codec, AgentOfferNote? source) => new(
         new(codec.Name(source?.Agent.Value)),
-        codec.List(source?.Reasons, (part, reason) => part.Text(reason, "reason")),
+        codec.List(source?.Reasons, (part, reason) => part.Text(reason)),
         codec.TextOrNull(source?.RefusedTask));
 
     private static OfferNote CopyNote(ViewCodec codec, OfferNote? source) => new(

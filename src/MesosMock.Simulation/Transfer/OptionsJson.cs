@@ -1,7 +1,5 @@
 using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
-using System.Text.Json.Serialization.Metadata;
 
 namespace MesosMock.Simulation.Transfer;
 
@@ -14,73 +12,25 @@ namespace MesosMock.Simulation.Transfer;
 [JsonSerializable(typeof(ClusterOptions))]
 internal sealed partial class OptionsJson : JsonSerializerContext
 {
-    public static ClusterOptions Of(ViewCodec codec, ClusterOptions? source)
-    {
-        var released = ReleasedOptions.Of(codec, source);
-        var options = Copy(codec, source, released, Default.ClusterOptions);
-        var changedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
-            source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of, "keys"));
-        var design = codec.PartOrNull(source?.Design, ExpectationCopies.CopyDesign);
-        var changes = codec.PartOrNull(source?.Changes, ExpectationCopies.CopyChanges);
-        return options with
+    public static ClusterOptions Of(ViewCodec codec, ClusterOptions? source) =>
+        codec.Json(source, Default.ClusterOptions) with
         {
-            ChangedKeys = changedKeys,
-            Design = design ?? ExpectationCopies.DesignOf(changedKeys ?? []),
-            Changes = changes ?? ExpectationChanges.None,
+            ChangedKeys = codec.PartOrNull<IReadOnlyList<KeyValuePair<string, string>>>(
+                source?.ChangedKeys, (part, keys) => part.List(keys, RecordCopies.Of)),
+            Design = codec.Part(source?.Design, ExpectationCopies.CopyDesign),
+            Changes = codec.Part(source?.Changes, ExpectationCopies.CopyChanges),
             Rerun = codec.PartOrNull(codec.Private(source?.Rerun), CopyRerun),
         };
-    }
 
     public static TaskStateOptions Of(ViewCodec codec, TaskStateOptions? source) =>
-        Copy(codec, source, ReleasedOptions.Of(codec, source), Default.TaskStateOptions);
+        codec.Json(source, Default.TaskStateOptions);
 
     public static AgentEmulationOptions Of(ViewCodec codec, AgentEmulationOptions? source) =>
-        Copy(codec, source, ReleasedOptions.Of(codec, source), Default.AgentEmulationOptions);
+        codec.Json(source, Default.AgentEmulationOptions);
 
     private static RerunOptions CopyRerun(ViewCodec codec, RerunOptions? source) => new(
-        codec.List(source?.Words, (part, word) => part.Text(word, "word")),
-        codec.List(source?.Notes, (part, note) => part.Text(note, "note")));
-
-    private static T Copy<T>(ViewCodec codec, T? source, T released, JsonTypeInfo<T> type)
-    {
-        const string Property = "source.NewerOptions";
-        if (source is not null)
-        {
-            // Given a source object, the codec serializes it; without one it deserializes.
-            codec.TextOrNull(JsonSerializer.Serialize(source, type), Property);
-            return released;
-        }
-
-        var text = codec.TextOrNull(value: null, Property);
-        if (text is null)
-        {
-            return released;
-        }
-
-        // The mock may be older than the console, and lack some options.
-        var sent = JsonNode.Parse(text);
-        AddDefaults(sent, JsonSerializer.SerializeToNode(released, type));
-        return sent.Deserialize(type)!; // an object is never read as null
-    }
-
-    private static void AddDefaults(JsonNode? sent, JsonNode? defaults)
-    {
-        if (sent is JsonObject options && defaults is JsonObject defaultOptions)
-        {
-            foreach (var (name, value) in defaultOptions)
-            {
-                options.TryAdd(name, value?.DeepClone());
-                AddDefaults(options[name], value);
-            }
-        }
-        else if (sent is JsonArray items && defaults is JsonArray defaultItems)
-        {
-            foreach (var (item, defaultItem) in items.Zip(defaultItems))
-            {
-                AddDefaults(item, defaultItem);
-            }
-        }
-    }
+        codec.List(source?.Words, (part, word) => part.Text(word)),
+        codec.List(source?.Notes, (part, note) => part.Text(note)));
 }
 
 /// <summary>Converts duration distributions to and from JSON, in the syntax of the configuration

@@ -27,7 +27,7 @@ internal static class RecordCopies
         codec.Flag(source.IsPaused));
 
     public static LintView Of(ViewCodec codec, LintView? source) => new(
-        codec.List(source?.Findings, (part, item) => part.Shared(Shapes.Finding, item, "finding")),
+        codec.List(source?.Findings, (part, item) => part.Shared(Shapes.Finding, item)),
         codec.Number(source?.Dropped),
         codec.Flag(source?.IsEnabled));
 
@@ -45,7 +45,7 @@ internal static class RecordCopies
         First = codec.Number(source?.First),
         Last = codec.Number(source?.Last),
         LastEntry = codec.Number(source?.LastEntry),
-        Evidence = codec.List(source?.Evidence, (part, item) => part.Number<long>(item, "entry")),
+        Evidence = codec.List(source?.Evidence, (part, item) => part.Number<long>(item)),
         IsIgnored = codec.Flag(source?.IsIgnored),
         Waited = codec.Number(source?.Waited),
     };
@@ -157,8 +157,7 @@ internal static class RecordCopies
     public static RoleSettings Of(ViewCodec codec, RoleSettings? source)
     {
         var weights = codec.List<KeyValuePair<string, double>>(source?.Weights.ToArray(), Of);
-        var quotas = codec.List(
-            source?.Quotas.Select(one => one.Value.ToConfig(one.Key)).ToArray(),
+        var quotas = codec.List(source?.Quotas.Select(one => one.Value.ToConfig(one.Key)).ToArray(),
             (_, config) => codec.Message(config));
         var settings = RoleSettings.None;
         foreach (var (role, weight) in weights)
@@ -234,9 +233,8 @@ internal static class RecordCopies
     /// one is set.</summary>
     private static NoteContent? CopyNoteContent(ViewCodec codec, NoteContent? source)
     {
-        NoteContent? action =
-            codec.PartOrNull(source as ActionSummary, CopyActionSummary, "action");
-        NoteContent? agent = codec.PartOrNull(source as AgentChange, CopyAgentChange, "agent");
+        NoteContent? action = codec.PartOrNull(source as ActionSummary, CopyActionSummary);
+        NoteContent? agent = codec.PartOrNull(source as AgentChange, CopyAgentChange);
         return action ?? agent;
     }
 
@@ -258,7 +256,7 @@ internal static class RecordCopies
         TimeJump = codec.Number(source?.TimeJump),
         Agent = codec.TextOrNull(source?.Agent),
         Tasks = [.. codec.List<TaskIdentity>(source?.Tasks, CopyTaskIdentity)],
-        Agents = [.. codec.List<string>(source?.Agents, (part, item) => part.Text(item, "agent"))],
+        Agents = [.. codec.List<string>(source?.Agents, (part, item) => part.Text(item))],
         ChangesNothing = codec.Flag(source?.ChangesNothing),
     };
 

@@ -14,7 +14,7 @@ internal static class SchedulerCopies
         codec.Flag(source?.IsSupervised))
     {
         Folder = codec.TextOrNull(source?.Folder),
-        Variables = codec.List(source?.Variables, (part, word) => part.Text(word, "word")),
+        Variables = codec.List(source?.Variables, (part, word) => part.Text(word)),
     };
 
     public static PlayedScenario CopyPlayed(ViewCodec codec, PlayedScenario? source) =>
@@ -33,7 +33,7 @@ internal static class SchedulerCopies
 
     public static ClusterOrigin CopyOrigin(ViewCodec codec, ClusterOrigin? source) => new(
         codec.Number(source?.Resets),
-        codec.List(source?.EarlierFrameworks, (part, id) => new(part.Name(id.Value, "id"))));
+        codec.List(source?.EarlierFrameworks, (part, id) => new(part.Name(id.Value))));
 
     private static SchedulerView CopyProcess(ViewCodec codec, SchedulerView? source) =>
         new(codec.Text(source?.Command))
@@ -41,8 +41,7 @@ internal static class SchedulerCopies
             State = codec.Number(source?.State),
             ExitCode = codec.NumberOrNull(source?.ExitCode),
             Output = codec.List(source?.Output, CopyLine),
-            LastLines = codec.List(source?.LastLines, (part, line) => part.Text(line, "line")),
-            Played = codec.PartOrNull(source?.Played, CopyPlayed),
+            LastLines = codec.List(source?.LastLines, (part, line) => part.Text(line)),
             Prompt = codec.TextOrNull(source?.Prompt),
             LikelyCause = codec.TextOrNull(source?.LikelyCause),
             IsSuspended = codec.Flag(source?.IsSuspended),

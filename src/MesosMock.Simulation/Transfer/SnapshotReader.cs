@@ -5,14 +5,6 @@ internal sealed class SnapshotReader
 {
     private readonly ViewReader _reader = new();
 
-    /// <summary>The names of snapshot properties that the mock sends and this console does not
-    /// know.</summary>
-    public IReadOnlyCollection<string> Unknown => _reader.Unknown;
-
-    /// <summary>The names of snapshot properties that this console knows and the mock does not
-    /// send.</summary>
-    public IReadOnlyCollection<string> Untold => _reader.Untold;
-
     /// <summary>Reads all complete records of the snapshot format.</summary>
     /// <param name="input">The next bytes; they may end anywhere.</param>
     /// <param name="snapshots">Receives the snapshots that are now complete.</param>

@@ -6,7 +6,7 @@ internal static class StoryCopies
     public static ActionStory Of(ViewCodec codec, ActionStory? whole)
     {
         var source = codec.HidesPrivateParts ? whole?.WithoutPrivateParts() : whole;
-        var story = new ActionStory(
+        return new ActionStory(
             codec.Number(source?.Sequence),
             codec.Number(source?.Time),
             codec.Text(source?.Line),
@@ -16,24 +16,19 @@ internal static class StoryCopies
             Outcome = codec.Number(source?.Outcome),
             End = codec.Text(source?.End),
             RecoveredAfter = codec.NumberOrNull(source?.RecoveredAfter),
-            Overlaps =
-                codec.List(source?.Overlaps, (part, item) => part.Number<long>(item, "action")),
+            Overlaps = codec.List(source?.Overlaps, (part, item) => part.Number<long>(item)),
             Suggestion = codec.PartOrNull(source?.Suggestion, CopySuggestion),
-
-            // A snapshot names its properties, and releases have sent this name.
-            OpenProblem =
-                codec.PartOrNull(source?.OpenProblem, CopyOpenProblem, "source?.Unmended"),
+            OpenProblem = codec.PartOrNull(source?.OpenProblem, CopyOpenProblem),
             Lapse = codec.PartOrNull(source?.Lapse, CopyLapse),
             Judgement = codec.PartOrNull(source?.Judgement, CopyJudgement),
-            Related =
-                codec.List(source?.Related, (part, item) => part.Number<long>(item, "action")),
+            Related = codec.List(source?.Related, (part, item) => part.Number<long>(item)),
             Findings = codec.List(source?.Findings, CopyFinding),
             Title = codec.Text(source?.Title),
             Repair = codec.PartOrNull(source?.Repair, CopyRepair),
             Source = codec.Number(source?.Source),
             FirstHit = codec.Number(source?.FirstHit),
             Hits = codec.List(source?.Hits, CopyHit),
-            OpenTasks = codec.List(source?.OpenTasks, (part, item) => part.Text(item, "task")),
+            OpenTasks = codec.List(source?.OpenTasks, (part, item) => part.Text(item)),
             EndedAt = codec.NumberOrNull(source?.EndedAt),
             Work = codec.PartOrNull(source?.Work, CopyWork),
             Told = codec.List(source?.Told, CopyTold),
@@ -41,7 +36,7 @@ internal static class StoryCopies
             Summary = codec.Text(source?.Summary),
             JobsBefore = codec.Number(source?.JobsBefore),
             HasRepeatedJobs = codec.Flag(source?.HasRepeatedJobs),
-            Kind = codec.Flag(source?.IsHeal) ? StoryKind.Heal : StoryKind.Disturbance,
+            Kind = codec.Number(source?.Kind),
             NeedsMessageChange = codec.Flag(source?.NeedsMessageChange),
             TasksHit = codec.Number(source?.TasksHit),
             TimeToRecover = codec.NumberOrNull(source?.TimeToRecover),
@@ -50,19 +45,6 @@ internal static class StoryCopies
             HasAllowedExit = codec.Flag(source?.HasAllowedExit),
             Moment = codec.PartOrNull(source?.Moment, CopyMoment),
             VerdictSoFar = codec.NumberOrNull(source?.VerdictSoFar),
-        };
-
-        // The released format has the kind as three flags, of which an older mock sends fewer.
-        var isRepair = codec.Flag(source?.IsRepair);
-        var isStep = codec.Flag(source?.IsStep);
-        return story with
-        {
-            Kind = story.Kind switch
-            {
-                StoryKind.Disturbance when isStep => StoryKind.Step,
-                StoryKind.Disturbance when isRepair => StoryKind.Repair,
-                var kind => kind,
-            },
             IsAmidFailures = codec.Flag(source?.IsAmidFailures),
             Stops = codec.List(source?.Stops, CopyStop),
             CauseAtStop = codec.TextOrNull(source?.CauseAtStop),
@@ -105,7 +87,7 @@ internal static class StoryCopies
         codec.Flag(source?.IsAcknowledged))
     {
         WasAway = codec.Flag(source?.WasAway),
-        Framework = codec.TextOrNull(source?.Framework),
+        Framework = codec.Text(source?.Framework),
     };
 
     public static Reconnect CopyReconnect(ViewCodec codec, Reconnect? source) => new(
@@ -113,7 +95,7 @@ internal static class StoryCopies
         codec.Name(source?.Framework),
         codec.Number(source?.Kind),
         codec.Text(source?.Process),
-        codec.List(source?.Stories, (part, item) => part.Number<long>(item, "story")));
+        codec.List(source?.Stories, (part, item) => part.Number<long>(item)));
 
     private static ManualStop CopyStop(ViewCodec codec, ManualStop? source) => new(
         codec.Number(source?.Sequence),
@@ -140,7 +122,7 @@ internal static class StoryCopies
         codec.Number(source?.State),
         codec.Flag(source?.IsService))
     {
-        Agent = codec.TextOrNull(source?.Agent),
+        Agent = codec.Text(source?.Agent),
     };
 
     private static StoryHit CopyHit(ViewCodec codec, StoryHit? source) => new(
@@ -177,7 +159,7 @@ internal static class StoryCopies
         codec.PartOrNull(source?.Problem, CopyProblem),
         codec.PartOrNull(source?.Doubt, CopyDoubt))
     {
-        Unverified = codec.List(source?.Unverified, (part, item) => part.Text(item, "clause")),
+        Unverified = codec.List(source?.Unverified, (part, item) => part.Text(item)),
         TimeLeft = codec.NumberOrNull(source?.TimeLeft),
         Weakness = codec.PartOrNull(source?.Weakness, CopyProblem),
     };
@@ -186,15 +168,14 @@ internal static class StoryCopies
         codec.Number(source?.Kind),
         codec.Text(source?.Framework))
     {
-        Tasks = codec.List(source?.Tasks, (part, item) => part.Text(item, "task")),
+        Tasks = codec.List(source?.Tasks, (part, item) => part.Text(item)),
         Found = codec.Real(source?.Found),
         Expected = codec.Real(source?.Expected),
         State = codec.Number(source?.State),
         IsFinal = codec.Flag(source?.IsFinal),
         Detail = codec.Text(source?.Detail),
         Guess = codec.Number(source?.Guess),
-        Output = codec.List(
-            codec.Private(source?.Output), (part, item) => part.Text(item, "line")),
+        Output = codec.List(codec.Private(source?.Output), (part, item) => part.Text(item)),
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
         Labels = codec.List(source?.Labels, RecordCopies.CopyLabel),
         BeginsWithOwner = codec.Flag(source?.BeginsWithOwner),

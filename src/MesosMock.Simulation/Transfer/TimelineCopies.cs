@@ -5,7 +5,7 @@ internal static class TimelineCopies
 {
     public static Timeline Of(ViewCodec codec, Timeline? source) => new(
         codec.Real(source?.Seconds),
-        codec.List(source?.Lanes, (part, lane) => part.Shared(Shapes.Lane, lane, "lane")),
+        codec.List(source?.Lanes, (part, lane) => part.Shared(Shapes.Lane, lane)),
         codec.List(source?.Marks, CopyMark),
         Messages: [],
         codec.Flag(source?.IsIncomplete))

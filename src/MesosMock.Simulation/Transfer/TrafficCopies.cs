@@ -122,16 +122,12 @@ internal static class TrafficCopies
 
 /// <summary>The header of a record in the snapshot format. All data is sent as records: an object
 /// comes before the first one that refers to it, a snapshot after all its objects.</summary>
-/// <param name="Kind">The number of a shape, or one of the constants below.</param>
+/// <param name="Kind">The number of a shape, or <see cref="Forgotten"/>.</param>
 /// <param name="Number">The number of the object, by which later ones refer to it.</param>
 /// <param name="Length">Bytes that follow.</param>
 internal readonly record struct TransferRecord(byte Kind, int Number, int Length)
 {
     public const int HeadSize = LengthOffset + sizeof(int);
-
-    /// <summary>The kind of snapshot record that lists a shape's property names in order; its
-    /// number is the shape's.</summary>
-    public const byte Names = 254;
 
     /// <summary>The kind of snapshot record that lists the object numbers that are no longer in
     /// use.</summary>

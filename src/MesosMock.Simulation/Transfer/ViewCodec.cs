@@ -2,6 +2,8 @@ using System.Buffers;
 using System.Collections.Immutable;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
 using MesosMock.Protocol;
 
 namespace MesosMock.Simulation.Transfer;
@@ -18,8 +20,7 @@ internal delegate T Copy<T>(ViewCodec codec, T? source);
 /// neither writes nor reads: it visits the values.
 /// </summary>
 /// <remarks>
-/// A new property is one line, after all others of its type: an older reader skips it, and a newer
-/// one uses the default for it. Users see the name in that line if the property is missing.
+/// A new property is one line. Values travel without names, so both sides need the same sources.
 /// </remarks>
 internal abstract class ViewCodec
 {
@@ -41,86 +42,59 @@ internal abstract class ViewCodec
     /// <summary>A value that only the mock's owner gets; the default for other readers.</summary>
     public T? Private<T>(T? value) => HidesPrivateParts ? default : value;
 
-    public bool Flag(bool? value, [CallerArgumentExpression(nameof(value))] string name = "")
-    {
-        Begin(name);
-        return CopyFlag(value ?? false);
-    }
+    public bool Flag(bool? value) => CopyFlag(value ?? false);
 
-    public bool? FlagOrNull(
-        bool? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public bool? FlagOrNull(bool? value)
     {
-        Begin(name);
         var isPresent = CopyFlag(value is not null);
         return isPresent ? CopyFlag(value ?? false) : null;
     }
 
-    /// <summary>Serializes or deserializes an integer, an enum value, an instant or a duration; 0
-    /// if missing.</summary>
-    public T Number<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")
-        where T : struct
-    {
-        Begin(name);
-        return CopyNumber(value ?? default);
-    }
+    /// <summary>Serializes or deserializes an integer, an enum value, an instant or a duration.
+    /// </summary>
+    public T Number<T>(T? value)
+        where T : struct => CopyNumber(value ?? default);
 
     /// <summary>Serializes or deserializes an integer, an enum value, an instant or a duration;
     /// null if missing.</summary>
-    public T? NumberOrNull<T>(
-        T? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public T? NumberOrNull<T>(T? value)
         where T : struct
     {
-        Begin(name);
         var isPresent = CopyFlag(value is not null);
         return isPresent ? CopyNumber(value ?? default) : null;
     }
 
-    public double Real(double? value, [CallerArgumentExpression(nameof(value))] string name = "")
-    {
-        Begin(name);
-        return CopyReal(value ?? 0);
-    }
+    public double Real(double? value) => CopyReal(value ?? 0);
 
-    public string Text(string? value, [CallerArgumentExpression(nameof(value))] string name = "")
-    {
-        Begin(name);
-        return CopyText(value ?? "");
-    }
+    public string Text(string? value) => CopyText(value ?? "");
 
-    public string? TextOrNull(
-        string? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public string? TextOrNull(string? value)
     {
-        Begin(name);
         var isPresent = CopyFlag(value is not null);
         return isPresent ? CopyText(value ?? "") : null;
     }
 
     /// <summary>Serializes or deserializes a frequent text, such as an agent's id, which is sent
     /// only once.</summary>
-    public string Name(string? value, [CallerArgumentExpression(nameof(value))] string name = "") =>
-        SharedOrNull(Shapes.Name, value, name) ?? "";
+    public string Name(string? value) => SharedOrNull(Shapes.Name, value) ?? "";
 
     /// <summary>Transfers a text that occurs often, and so is sent once; null without
     /// one.</summary>
-    public string? NameOrNull(
-        string? value, [CallerArgumentExpression(nameof(value))] string name = "") =>
-        SharedOrNull(Shapes.Name, value, name);
+    public string? NameOrNull(string? value) => SharedOrNull(Shapes.Name, value);
 
-    public DurationDistribution Distribution(
-        DurationDistribution? value, [CallerArgumentExpression(nameof(value))] string name = "") =>
-        DistributionOrNull(value, name) ?? DurationDistribution.Constant(TimeSpan.Zero);
+    public DurationDistribution Distribution(DurationDistribution? value) =>
+        DistributionOrNull(value) ?? DurationDistribution.Constant(TimeSpan.Zero);
 
-    public DurationDistribution? DistributionOrNull(
-        DurationDistribution? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public DurationDistribution? DistributionOrNull(DurationDistribution? value)
     {
         if (!IsReading)
         {
             var written = IsWriting ? value?.ToString() : null;
-            TextOrNull(written, name);
+            TextOrNull(written);
             return value;
         }
 
-        var text = TextOrNull(value: null, name);
+        var text = TextOrNull(value: null);
         if (text is null)
         {
             return null;
@@ -134,10 +108,22 @@ internal abstract class ViewCodec
         return read;
     }
 
-    public double[]? RealsOrNull(
-        double[]? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    /// <summary>Serializes or deserializes a value that seldom changes, as JSON.</summary>
+    public T Json<T>(T? value, JsonTypeInfo<T> type)
+        where T : class
     {
-        Begin(name);
+        if (value is null)
+        {
+            return JsonSerializer.Deserialize(CopyText(""), type)
+                ?? throw new FormatException($"a {typeof(T).Name} is missing");
+        }
+
+        CopyText(IsWriting ? JsonSerializer.Serialize(value, type) : "");
+        return value;
+    }
+
+    public double[]? RealsOrNull(double[]? value)
+    {
         var isPresent = CopyFlag(value is not null);
         if (!isPresent)
         {
@@ -154,43 +140,32 @@ internal abstract class ViewCodec
         return items;
     }
 
-    public Bytes? BytesOrNull(
-        Bytes? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public Bytes? BytesOrNull(Bytes? value)
     {
-        Begin(name);
         var isPresent = CopyFlag(value is not null);
         return isPresent ? new Bytes(CopyBlock(value.GetValueOrDefault().Span)) : null;
     }
 
-    public ReadOnlyMemory<byte> Memory(
-        ReadOnlyMemory<byte> value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public ReadOnlyMemory<byte> Memory(ReadOnlyMemory<byte> value)
     {
-        Begin(name);
         var block = CopyBlock(value.Span);
         return IsReading ? block.ToArray() : value;
     }
 
-    public T Message<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")
-        where T : class, IWireMessage<T>
-    {
-        Begin(name);
-        return CopyMessage(value);
-    }
+    public T Message<T>(T? value)
+        where T : class, IWireMessage<T> => CopyMessage(value);
 
     /// <summary>Serializes or deserializes a Mesos API message that may be null.</summary>
-    public T? MessageOrNull<T>(T? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public T? MessageOrNull<T>(T? value)
         where T : class, IWireMessage<T>
     {
-        Begin(name);
         var isPresent = CopyFlag(value is not null);
         return isPresent ? CopyMessage(value) : null;
     }
 
-    public Repeated<T> Messages<T>(
-        Repeated<T>? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public Repeated<T> Messages<T>(Repeated<T>? value)
         where T : IWireMessage<T>
     {
-        Begin(name);
         var source = value ?? [];
         var count = CopySize(source.Count);
         if (!IsReading)
@@ -212,43 +187,32 @@ internal abstract class ViewCodec
         return [.. read];
     }
 
-    public ResourcesView Resources(
-        ResourcesView? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public ResourcesView Resources(ResourcesView? value)
     {
         if (IsReading)
         {
-            return ResourceParts.Read(Messages<Protocol.V1.Resource>(value: null, name));
+            return ResourceParts.Read(Messages<Protocol.V1.Resource>(value: null));
         }
 
         var written = IsWriting ? ResourceParts.Of(value) : null;
-        Messages(written, name);
+        Messages(written);
         return value ?? ResourcesView.Empty;
     }
 
     /// <summary>Serializes or deserializes an object that others refer to, now or in later
     /// snapshots: it is sent once.</summary>
-    public T Shared<T>(
-        Shape<T> shape, T? value, [CallerArgumentExpression(nameof(value))] string name = "")
+    public T Shared<T>(Shape<T> shape, T? value)
         where T : class =>
-        SharedOrNull(shape, value, name) ?? (T)Default(shape);
+        SharedOrNull(shape, value) ?? throw new FormatException($"a {typeof(T).Name} is missing");
 
     /// <summary>Serializes or deserializes a shared object, which is sent only once; null if
     /// missing.</summary>
-    public T? SharedOrNull<T>(
-        Shape<T> shape, T? value, [CallerArgumentExpression(nameof(value))] string name = "")
-        where T : class
-    {
-        Begin(name);
-        return (T?)Refer(shape, value);
-    }
+    public T? SharedOrNull<T>(Shape<T> shape, T? value)
+        where T : class => (T?)Refer(shape, value);
 
     /// <summary>Serializes or deserializes a paged list of shared snapshot objects.</summary>
-    public ViewList<T> Views<T>(
-        Shape<T[]> shape,
-        ViewList<T>? value,
-        [CallerArgumentExpression(nameof(value))] string name = "")
+    public ViewList<T> Views<T>(Shape<T[]> shape, ViewList<T>? value)
     {
-        Begin(name);
         var source = value?.Pages ?? [];
         var count = CopySize(source.Length);
         if (count == 0)
@@ -291,60 +255,30 @@ internal abstract class ViewCodec
     }
 
     /// <summary>Serializes or deserializes a nested value that has properties of its own.</summary>
-    public T Part<T>(
-        T? value, Copy<T> copy, [CallerArgumentExpression(nameof(value))] string name = "")
-    {
-        Begin(name);
-        return CopyPart(value, copy);
-    }
+    public T Part<T>(T? value, Copy<T> copy) => copy(this, value);
 
     /// <summary>Serializes or deserializes a nested value that has properties of its own and may be
     /// null.</summary>
-    public T? PartOrNull<T>(
-        T? value, Copy<T> copy, [CallerArgumentExpression(nameof(value))] string name = "")
+    public T? PartOrNull<T>(T? value, Copy<T> copy)
         where T : class
     {
-        Begin(name);
         var isPresent = CopyFlag(value is not null);
-        return isPresent ? CopyPart(value, copy) : null;
+        return isPresent ? copy(this, value) : null;
     }
 
     /// <summary>Serializes or deserializes a short list, whose items are sent again whenever the
     /// list is.</summary>
-    public ImmutableArray<T> List<T>(
-        IReadOnlyList<T>? value,
-        Copy<T> copy,
-        [CallerArgumentExpression(nameof(value))] string name = "")
+    public ImmutableArray<T> List<T>(IReadOnlyList<T>? value, Copy<T> copy)
     {
-        Begin(name);
         var count = CopySize(value?.Count ?? 0);
         var items = ImmutableArray.CreateBuilder<T>();
         for (var i = 0; i < count; i++)
         {
             var item = IsReading ? default : value![i]; // counted above
-            items.Add(CopyPart(item, copy));
+            items.Add(copy(this, item));
         }
 
         return items.ToImmutable();
-    }
-
-    /// <summary>Begins to serialize or deserialize a property.</summary>
-    /// <param name="expression">The expression for the property's value, such as
-    /// <c>source?.Now</c>.</param>
-    protected virtual void Begin(string expression)
-    {
-    }
-
-    /// <summary>Begins to serialize or deserialize a nested value that has properties of its
-    /// own.</summary>
-    protected virtual void Enter()
-    {
-    }
-
-    /// <summary>Finishes serializing or deserializing a nested value that has properties of its
-    /// own.</summary>
-    protected virtual void Leave()
-    {
     }
 
     // In the next methods, a writer stores the value and returns it. A reader ignores the value
@@ -362,19 +296,6 @@ internal abstract class ViewCodec
     protected virtual ReadOnlySpan<byte> CopyBlock(ReadOnlySpan<byte> value) => value;
 
     protected abstract object? Refer(Shape shape, object? value);
-
-    /// <summary>Creates an object with default values in place of one that the sending process does
-    /// not know.</summary>
-    protected virtual object Default(Shape shape) =>
-        throw new FormatException($"object {shape.Number} is missing");
-
-    private T CopyPart<T>(T? value, Copy<T> copy)
-    {
-        Enter();
-        var part = copy(this, value);
-        Leave();
-        return part;
-    }
 
     private bool CopyFlag(bool value) => CopyBits(value ? 1 : 0) != 0;
 

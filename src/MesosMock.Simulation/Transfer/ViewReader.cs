@@ -3,26 +3,14 @@ using System.Text;
 
 namespace MesosMock.Simulation.Transfer;
 
-/// <summary>Deserializes objects from the records of the snapshot format. Missing properties get
-/// their defaults.</summary>
+/// <summary>Deserializes objects from the records of the snapshot format.</summary>
 internal sealed class ViewReader : ViewCodec
 {
     // The index is the number of an object, and 0 stands for null.
     private readonly List<object?> _objects = [null];
-    private readonly string[]?[] _propertyNamesByShape = new string[]?[byte.MaxValue + 1];
-    private readonly Stack<(int End, int Properties)> _outerLevels = [];
     private byte[] _content = new byte[4096];
     private int _position;
     private int _end;
-    private int _propertiesRead;
-
-    /// <summary>Snapshot properties that the sending mock knows and this console does
-    /// not.</summary>
-    public SortedSet<string> Unknown { get; } = new(StringComparer.Ordinal);
-
-    /// <summary>Snapshot properties that this console knows and the sending mock does
-    /// not.</summary>
-    public SortedSet<string> Untold { get; } = new(StringComparer.Ordinal);
 
     protected override bool IsReading => true;
 
@@ -38,50 +26,21 @@ internal sealed class ViewReader : ViewCodec
         content.CopyTo(_content);
         _position = 0;
         _end = content.Length;
-        _propertiesRead = 0;
-        switch (record.Kind)
+        if (record.Kind == TransferRecord.Forgotten)
         {
-            case TransferRecord.Names:
-                ReadNames(record.Number);
-                return null;
-            case TransferRecord.Forgotten:
-                Forget();
-                return null;
-            default:
-                return ReadObject(record);
+            Forget();
+            return null;
         }
-    }
 
-    protected override void Begin(string expression)
-    {
-        _propertiesRead++;
-        var isPastEndOfRecord = _position == _end && _outerLevels.Count == 0;
-        if (isPastEndOfRecord)
-        {
-            Untold.Add(PropertyNames.Of(expression));
-        }
-    }
-
-    protected override void Enter()
-    {
-        var length = ReadSize();
-        _outerLevels.Push((_end, _propertiesRead));
-        _end = _position + length;
-    }
-
-    protected override void Leave()
-    {
-        _position = _end;
-        (_end, _propertiesRead) = _outerLevels.Pop();
+        return ReadObject(record);
     }
 
     protected override long CopyBits(long value) => ReadVarint();
 
     protected override int CopySize(int value) => ReadSize();
 
-    protected override double CopyReal(double value) => _end - _position < sizeof(double)
-        ? 0
-        : BinaryPrimitives.ReadDoubleLittleEndian(ReadBytes(sizeof(double)));
+    protected override double CopyReal(double value) =>
+        BinaryPrimitives.ReadDoubleLittleEndian(ReadBytes(sizeof(double)));
 
     protected override string CopyText(string value) => ReadText();
 
@@ -99,27 +58,12 @@ internal sealed class ViewReader : ViewCodec
         return found ?? throw new FormatException($"there is no object {number}");
     }
 
-    protected override object Default(Shape shape)
-    {
-        if (_position < _end)
-        {
-            return base.Default(shape);
-        }
-
-        // Nothing is left to read, so each property gets its default. The extra level keeps Begin
-        // from reporting each of them as missing.
-        _outerLevels.Push((_end, _propertiesRead));
-        var made = shape.Walk(this, source: null);
-        (_end, _propertiesRead) = _outerLevels.Pop();
-        return made;
-    }
-
     private long ReadVarint()
     {
         var bits = 0UL;
-        for (var shift = 0; _position < _end && shift < 64; shift += 7)
+        for (var shift = 0; shift < 64; shift += 7)
         {
-            var next = _content[_position++];
+            var next = ReadBytes(1)[0];
             bits |= (ulong)(next & 0x7F) << shift;
             if (next < 0x80)
             {
@@ -148,6 +92,11 @@ internal sealed class ViewReader : ViewCodec
 
     private ReadOnlySpan<byte> ReadBytes(int count)
     {
+        if (count > _end - _position)
+        {
+            throw new FormatException("a record is too short");
+        }
+
         var bytes = _content.AsSpan(_position, count);
         _position += count;
         return bytes;
@@ -157,10 +106,14 @@ internal sealed class ViewReader : ViewCodec
 
     private ClusterSnapshot? ReadObject(TransferRecord record)
     {
-        // A newer mock may send unknown object types. They are skipped: no known property uses
-        // them.
-        var shape = Shapes.ByNumber[record.Kind];
-        var made = shape is null ? null : ReadProperties(shape);
+        var shape = Shapes.ByNumber.ElementAtOrDefault(record.Kind)
+            ?? throw new FormatException($"there is no kind {record.Kind}");
+        var made = shape.Walk(this, source: null);
+        if (_position < _end)
+        {
+            throw new FormatException("a record is too long");
+        }
+
         if (made is ClusterSnapshot snapshot)
         {
             return snapshot;
@@ -178,31 +131,6 @@ internal sealed class ViewReader : ViewCodec
 
         _objects[record.Number] = made;
         return null;
-    }
-
-    /// <summary>Creates an object, and notes the properties that only the writer knows.</summary>
-    private object ReadProperties(Shape shape)
-    {
-        var made = shape.Walk(this, source: null);
-        var hasUnreadProperties = _position < _end;
-        if (hasUnreadProperties)
-        {
-            var sentNames = _propertyNamesByShape[shape.Number] ?? [];
-            Unknown.UnionWith(sentNames.Skip(_propertiesRead));
-        }
-
-        return made;
-    }
-
-    private void ReadNames(int shape)
-    {
-        var names = new string[ReadSize()];
-        for (var i = 0; i < names.Length; i++)
-        {
-            names[i] = ReadText();
-        }
-
-        _propertyNamesByShape[(byte)shape] = names;
     }
 
     private void Forget()

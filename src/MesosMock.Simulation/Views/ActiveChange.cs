@@ -52,7 +52,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
             .Select(DescribeStarved),
         .. view.Faults.Where(IsActive).Select(fault => DescribeFault(fault, view.Now)),
         .. FindHeldMessages(view),
-        .. view.Breaks?.Breakpoints.Select(breakpoint => breakpoint.ToActiveChange()) ?? [],
+        .. view.Breaks.Breakpoints.Select(breakpoint => breakpoint.ToActiveChange()),
         .. FindShortage(view.Shortage),
         .. FindRatios(view),
         .. FindClockChanges(view.Clock),
@@ -238,7 +238,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     /// <summary>Ratios above 0, and all other settings that differ from the configuration.
     /// </summary>
     private static IEnumerable<ActiveChange> FindRatios(ClusterView view) =>
-        from pair in view.RatioValues.Concat(view.Amounts)
+        from pair in view.RatioValues
         let setting = EmulationSettings.Find(pair.Key)
         where setting is not null && !setting.IsUsual(pair.Value, view.Options)
         select DescribeSetting(setting, pair.Value, view);
@@ -247,7 +247,7 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
         EmulationSetting setting, RatioValue value, ClusterView view)
     {
         var name = setting.Name;
-        var temporary = view.TemporaryRatios.Concat(view.TemporaryAmounts)
+        var temporary = view.TemporaryRatios
             .Where(ratio => ratio.Name == name)
             .Cast<TemporaryRatio?>()
             .FirstOrDefault();

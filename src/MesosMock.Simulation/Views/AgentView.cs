@@ -70,12 +70,7 @@ internal sealed partial class AgentView : HolderView
     internal ViewList<TaskView> UnknownTasks { get; }
 
     /// <inheritdoc cref="Agent.IsOutOfContact"/>
-    /// <remarks>An older mock sends only the condition.</remarks>
-    internal bool IsOutOfContact
-    {
-        get => field || AgentConditions.IsOutage(Condition);
-        private init;
-    }
+    internal bool IsOutOfContact { get; }
 
     /// <inheritdoc cref="Agent.TimesOutAt"/>
     internal Instant? TimesOutAt { get; }
@@ -142,9 +137,6 @@ internal sealed partial class AgentView : HolderView
     /// <summary>Whether a partition drops the agent's traffic; the master does not know until pings
     /// are missed.</summary>
     public bool IsPartitioned { get; }
-
-    /// <summary>The old, released name of <see cref="IsPartitioned"/>.</summary>
-    public bool IsCutOff => IsPartitioned;
 
     /// <summary>Whether a user withholds the agent from offers; Mesos has no such state.</summary>
     public bool IsWithheld { get; }

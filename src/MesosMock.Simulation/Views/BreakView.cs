@@ -13,12 +13,8 @@ internal sealed record BreakView(
 /// <param name="LostUpdates">The number of updates whose retries the breakpoint drops.</param>
 internal sealed record BreakpointView(int Number, string Expression, int Hits, int LostUpdates)
 {
-    /// <summary>What screens say of it. An older mock sends only the expression.</summary>
-    public string Title
-    {
-        get => field is "" ? Expression : field;
-        init;
-    } = "";
+    /// <summary>What screens say of the breakpoint.</summary>
+    public required string Title { get; init; }
 
     public string ClearLine => $"{BreakActions.Clear} {Number}";
 

@@ -38,16 +38,10 @@ internal sealed partial class ClusterView
         Clock = simulator.Clock;
         var overrides = simulator.SettingOverrides;
         var active = overrides.Active;
-        var valuesByIsAmount = EmulationSettings.All
-            .Select(key => KeyValuePair.Create(key.Name, key.Read(active)))
-            .ToLookup(pair => pair.Value is RatioValue.Amount);
-        RatioValues = [.. valuesByIsAmount[false]];
-        Amounts = [.. valuesByIsAmount[true]];
-        var temporaries = overrides.Temporaries.Select(change =>
-            new TemporaryRatio(change.Key.Name, change.Key.Read(overrides.Lasting), change.Until));
-        var temporariesByIsAmount = temporaries.ToLookup(one => one.Lasting is RatioValue.Amount);
-        TemporaryRatios = [.. temporariesByIsAmount[false]];
-        TemporaryAmounts = [.. temporariesByIsAmount[true]];
+        RatioValues = [.. EmulationSettings.All.Select(
+            key => KeyValuePair.Create(key.Name, key.Read(active)))];
+        TemporaryRatios = [.. overrides.Temporaries.Select(change =>
+            new TemporaryRatio(change.Key.Name, change.Key.Read(overrides.Lasting), change.Until))];
         Shortage = simulator.ResourcePressure.Shortage;
         TaskEnds = [.. simulator.Tasks.Ends.Ends];
         DrawnEnds = [.. simulator.Tasks.Ends.Draws];
@@ -91,18 +85,16 @@ internal sealed partial class ClusterView
     /// <inheritdoc cref="ManualStops.Reconnects"/>
     internal IReadOnlyList<Reconnect> Reconnects { get; }
 
-    /// <summary>The breakpoints; null if the mock is too old to have them.</summary>
-    internal BreakView? Breaks { get; }
+    internal BreakView Breaks { get; }
 
-    /// <summary>The failure ratios that can apply to long-running tasks; empty if an older mock
-    /// sent the snapshot.</summary>
+    /// <summary>The failure ratios that can apply to long-running tasks.</summary>
     internal IReadOnlyList<ServiceRatio> ServiceRatios { get; }
 
     /// <summary>The names of frameworks that a new master has yet to learn of.</summary>
     internal IReadOnlyList<string> UnknownFrameworks { get; }
 
     /// <summary>Snapshots of the frameworks that a new master has yet to learn of
-    /// (<see cref="UnknownFrameworks"/>); none from an older mock.</summary>
+    /// (<see cref="UnknownFrameworks"/>).</summary>
     internal ViewList<FrameworkView> UnrecoveredFrameworks { get; }
 
     /// <summary>The tasks of <see cref="AgentView.UnknownTasks"/> that no framework lists.
@@ -139,8 +131,8 @@ internal sealed partial class ClusterView
     /// <inheritdoc cref="SchedulerWatch.Played"/>
     internal PlayedScenario? Played { get; }
 
-    /// <summary>What came before this cluster; null from an older mock.</summary>
-    internal ClusterOrigin? Origin { get; }
+    /// <summary>What came before this cluster.</summary>
+    internal ClusterOrigin Origin { get; }
 
     /// <summary>The flags for running the framework, which the export of a scenario repeats; null
     /// if none is given.</summary>
@@ -154,24 +146,21 @@ internal sealed partial class ClusterView
     /// </summary>
     internal IReadOnlyList<ActiveChange> ActiveChanges => field ??= ActiveChange.FindAll(this);
 
-    /// <summary>What the undo key would take back; null for nothing, if the snapshot is not for a
-    /// console, or if it comes from an older mock.</summary>
+    /// <summary>What the undo key would take back; null for nothing, or if the snapshot is not for
+    /// a console.</summary>
     internal NextUndo? NextUndo { get; init; }
 
-    /// <summary>The report on offers; null if the snapshot is not for a console, or comes from an
-    /// older mock.</summary>
+    /// <summary>The report on offers; null if the snapshot is not for a console.</summary>
     internal OfferReport? OfferReport { get; init; }
 
-    /// <summary>The timeline; null if the snapshot is not for a console, or comes from an older
-    /// mock.</summary>
+    /// <summary>The timeline; null if the snapshot is not for a console.</summary>
     internal Timeline? Timeline { get; init; }
 
-    /// <summary>The framework under test; null if the snapshot is not for a console, or comes from
-    /// an older mock.</summary>
+    /// <summary>The framework under test; null if the snapshot is not for a console.</summary>
     internal TestedWork? Tested { get; init; }
 
     /// <summary>The present health of each framework, the oldest first; empty if the snapshot is
-    /// not for a console, or comes from an older mock.</summary>
+    /// not for a console.</summary>
     internal IReadOnlyList<FrameworkHealth> Health { get; init; } = [];
 
     /// <summary>The server's notes on wrong requests, which it adds to a console's snapshot.
@@ -251,14 +240,6 @@ internal sealed partial class ClusterView
 
     /// <summary>The temporary settings, with the values that they return to.</summary>
     public IReadOnlyList<TemporaryRatio> TemporaryRatios { get; }
-
-    /// <summary>The settings of background frameworks. They are separate from
-    /// <see cref="RatioValues"/>, because released consoles cannot read their type.</summary>
-    internal IReadOnlyList<KeyValuePair<string, RatioValue>> Amounts { get; }
-
-    /// <summary>The temporary settings of background frameworks; see
-    /// <see cref="Amounts"/>.</summary>
-    internal IReadOnlyList<TemporaryRatio> TemporaryAmounts { get; }
 
     /// <summary>The resource shortage; null without one.</summary>
     internal Shortage? Shortage { get; }

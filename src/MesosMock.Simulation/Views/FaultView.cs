@@ -35,12 +35,7 @@ internal sealed partial class FaultView
     internal bool HasRunOut { get; }
 
     /// <inheritdoc cref="FaultRule.Name"/>
-    internal string Name
-    {
-        // An older mock sends none.
-        get => field is "" ? FaultNames.Of(FaultId) : field;
-        private init;
-    }
+    internal string Name { get; }
 
     /// <summary>Whether the fault rule applies to a task, as its target or a replacement
     /// task.</summary>

@@ -126,7 +126,7 @@ internal sealed record FrameworkWait(
     /// <summary>The task whose update is not acknowledged; null without one.</summary>
     public TaskId? TaskId { get; init; }
 
-    /// <summary>The task's name; null without a task, or from an older mock.</summary>
+    /// <summary>The task's name; null without a task.</summary>
     internal string? TaskName { get; init; }
 
     /// <inheritdoc cref="TaskLabel.HasTwin"/>

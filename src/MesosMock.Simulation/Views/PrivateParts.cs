@@ -21,7 +21,6 @@ internal static class PrivateParts
             IsWithheld = true,
             ExitCode = process.ExitCode,
             Output = [new(Number: 1, OutputSource.Mock, Note)],
-            Played = process.Played,
             IsSuspended = process.IsSuspended,
             Framework = process.Framework,
         };

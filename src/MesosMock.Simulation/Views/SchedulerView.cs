@@ -21,10 +21,6 @@ internal sealed record SchedulerView(string Command)
     /// <summary>The last output of the process; empty unless it has exited by itself.</summary>
     public IReadOnlyList<string> LastLines { get; init; } = [];
 
-    /// <summary>Where the released format of snapshots has <see cref="ClusterView.Played"/> if
-    /// there is a process. Only a snapshot sets it.</summary>
-    public PlayedScenario? Played { get; init; }
-
     /// <summary>The debugger prompt at which the process waits for input; null for none.</summary>
     public string? Prompt { get; init; }
 
@@ -39,8 +35,8 @@ internal sealed record SchedulerView(string Command)
     /// </summary>
     public bool IsCauseRefusal { get; init; }
 
-    /// <summary>The name under which the process has first subscribed; null before, and from an
-    /// older mock. Only a snapshot sets it.</summary>
+    /// <summary>The name under which the process has first subscribed; null before. Only a
+    /// snapshot sets it.</summary>
     public string? Framework { get; init; }
 
     /// <summary>Whether the process stays stopped until somebody resumes or restarts it.</summary>
@@ -90,8 +86,7 @@ internal sealed record FrameworkFlags(
     }
 }
 
-/// <summary>The states of the framework's process. Snapshots store them by number, so add new
-/// values at the end.</summary>
+/// <summary>The states of the framework's process.</summary>
 internal enum SchedulerState
 {
     Starting,
@@ -106,7 +101,7 @@ internal enum SchedulerState
 /// <param name="Text">The line.</param>
 internal sealed record OutputLine(long Number, OutputSource Source, string Text)
 {
-    /// <summary>When the mock read the line; the default from an older mock.</summary>
+    /// <summary>When the mock read the line; the default for a line outside any cluster.</summary>
     public ClusterMoment At { get; init; }
 }
 

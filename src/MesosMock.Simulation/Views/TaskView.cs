@@ -39,8 +39,7 @@ internal sealed partial class TaskView
 
     internal TaskLabel Label => new(Id.Value, Info.Name, HasTwin);
 
-    /// <summary>The number that the task shares with its replacements; 0 from an older mock.
-    /// </summary>
+    /// <summary>The number that the task shares with its replacements.</summary>
     internal int Replica { get; }
 
     /// <summary>What the scheduler launched: name, labels, checks, container and so on.</summary>

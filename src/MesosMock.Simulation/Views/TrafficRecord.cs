@@ -67,11 +67,10 @@ internal sealed record TrafficRecord
     /// <summary>What a fault did to the message; null for nothing.</summary>
     internal Interference? Interference { get; init; }
 
-    /// <summary>The method of a call's request; null for events, and from an older mock.</summary>
+    /// <summary>The method of a call's request; null for events.</summary>
     internal string? Method { get; init; }
 
-    /// <summary>The path and the query of a call as they were sent; null for events, and from an
-    /// older mock.</summary>
+    /// <summary>The path and the query of a call as they were sent; null for events.</summary>
     internal string? Target { get; init; }
 
     /// <summary>What is wrong with a call; null if the server has noted nothing.</summary>

@@ -3,8 +3,8 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Views;
 
 // How snapshots are sent to another process: see ViewCodec. A new property of a type is a new line
-// at the end of its constructor here. Each constructor does both directions: with a source it
-// writes that snapshot, and with null it reads one.
+// in its constructor here. Each constructor does both directions: with a source it writes that
+// snapshot, and with null it reads one.
 
 internal sealed partial class ClusterView
 {
@@ -32,29 +32,24 @@ internal sealed partial class ClusterView
         Unacknowledged = codec.Views(Shapes.Waits, source?.Unacknowledged);
         HeldMessages = codec.Views(Shapes.HeldMessages, source?.HeldMessages);
         Lint = codec.Shared(Shapes.Lint, source?.Lint);
-        Stories = codec.List(
-            source?.Stories, (part, story) => part.Shared(Shapes.Story, story, "story"));
+        Stories = codec.List(source?.Stories, (part, story) => part.Shared(Shapes.Story, story));
         StartedAt = codec.Number(source?.StartedAt);
         Scheduler = codec.SharedOrNull(Shapes.Scheduler, source?.Scheduler);
         ServiceRatios = codec.List(source?.ServiceRatios, CopyServiceRatio);
-        UnknownFrameworks = codec.List(
-            source?.UnknownFrameworks, (part, name) => part.Text(name, "name"));
-        Breaks = codec.SharedOrNull(Shapes.Breaks, source?.Breaks);
+        UnknownFrameworks = codec.List(source?.UnknownFrameworks, (part, name) => part.Text(name));
+        Breaks = codec.Shared(Shapes.Breaks, source?.Breaks);
         FrameworkFlags = codec.PartOrNull(
             codec.Private(source?.FrameworkFlags), SchedulerCopies.CopyFlags);
         OfferReport = codec.PartOrNull(source?.OfferReport, OfferCopies.CopyReport);
         UnrecoveredFrameworks = codec.Views(Shapes.Frameworks, source?.UnrecoveredFrameworks);
-        Amounts = codec.List(source?.Amounts, RecordCopies.Of);
-        TemporaryAmounts = codec.List(source?.TemporaryAmounts, RecordCopies.Of);
         Shortage = codec.PartOrNull(source?.Shortage, RecordCopies.CopyShortage);
         Timeline = codec.PartOrNull(source?.Timeline, TimelineCopies.Of);
         Tested = codec.PartOrNull(source?.Tested, ExpectationCopies.CopyTested);
         Health = codec.List(source?.Health, HealthCopies.Of);
-        MadeUnhealthy = codec.List(source?.MadeUnhealthy, (part, id) => part.Text(id, "id"));
-        Origin = codec.PartOrNull(source?.Origin, SchedulerCopies.CopyOrigin);
-        Played = codec.PartOrNull(source?.PlayedByHand, SchedulerCopies.CopyPlayed)
-            ?? Scheduler?.Played;
-        MadeUnready = codec.List(source?.MadeUnready, (part, id) => part.Text(id, "id"));
+        MadeUnhealthy = codec.List(source?.MadeUnhealthy, (part, id) => part.Text(id));
+        Origin = codec.Part(source?.Origin, SchedulerCopies.CopyOrigin);
+        Played = codec.PartOrNull(source?.Played, SchedulerCopies.CopyPlayed);
+        MadeUnready = codec.List(source?.MadeUnready, (part, id) => part.Text(id));
         Maintenance = codec.List(source?.Maintenance, CopyMaintenance);
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
         NextUndo = codec.PartOrNull(source?.NextUndo, CopyNextUndo);
@@ -63,9 +58,6 @@ internal sealed partial class ClusterView
         Refusals = codec.List(source?.Refusals, HealthCopies.CopyRefusal);
         Reconnects = codec.List(source?.Reconnects, StoryCopies.CopyReconnect);
     }
-
-    /// <summary>Where the released format has the played scenario without a process.</summary>
-    private PlayedScenario? PlayedByHand => Scheduler is null ? Played : null;
 
     private static PlannedMaintenance CopyMaintenance(
         ViewCodec codec, PlannedMaintenance? source) => new(

@@ -62,24 +62,7 @@ public sealed class RemoteCheckTests
         Assert.Equal(("long", "short"), (remote.Runs[0].Sentence, remote.Runs[0].Summary));
     }
 
-    [Fact]
-    public async Task The_sentence_of_an_older_mock_stands_for_its_short_verdict()
-    {
-        using var older = new OlderMock(HttpStatusCode.OK, """
-            {"runs": [{"check": "baseline", "description": "", "framework": "f",
-              "framework_id": "f", "state": "fail", "explanation": "long", "other_actions": []}]}
-            """);
-        using var client = new ControlClient(new("http://mock"), older);
-        var remote = Attach(client);
-
-        await remote.RefreshAsync(client, CancellationToken.None);
-
-        Assert.Equal("long", Assert.Single(remote.Runs).Summary);
-    }
-
     [Theory]
-    [InlineData("a test", "", null)]
-    [InlineData("1 job ran twice", "", "1 job ran twice")]
     [InlineData("a test", """, "has_own_summary": false""", null)]
     [InlineData("a test", """, "has_own_summary": true""", "a test")]
     public async Task A_passed_replay_shows_only_a_summary_of_its_own(
@@ -161,18 +144,6 @@ public sealed class RemoteCheckTests
             cluster.Checks.Unavailable is null ? "the console has no reason" : null));
 
         Assert.Contains("a test or a scenario runs this mock", cluster.Checks.Unavailable);
-    }
-
-    [Fact]
-    public async Task A_mock_without_the_checks_route_is_reported_as_an_older_version()
-    {
-        using var older = new OlderMock(HttpStatusCode.NotFound, body: "");
-        using var client = new ControlClient(new("http://mock"), older);
-        var remote = Attach(client);
-
-        await remote.RefreshAsync(client, CancellationToken.None);
-
-        Assert.Contains("the mock is older than this console", remote.Unavailable);
     }
 
     private RemoteChecks Attach(ControlClient client) => new(

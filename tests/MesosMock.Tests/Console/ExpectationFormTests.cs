@@ -48,7 +48,7 @@ public sealed class ExpectationFormTests
         var console = new PlayedConsole()
             .Press($"{Field} y e s Enter {Field} n o Enter {Field} Backspace Enter");
 
-        string[] values = ["true", "false", "auto"];
+        string[] values = ["yes", "no", "auto"];
         Assert.Equal(values.Select(value => $"expect set repeats_jobs={value}"), console.Lines);
     }
 
@@ -90,6 +90,6 @@ public sealed class ExpectationFormTests
         console.Press("V y e s Enter");
 
         Assert.Matches(@"(?s)fail: .*killed a healthy task.*replaces_healthy_tasks", panel);
-        Assert.Equal(["expect set replaces_healthy_tasks=true"], console.Lines);
+        Assert.Equal(["expect set replaces_healthy_tasks=yes"], console.Lines);
     }
 }

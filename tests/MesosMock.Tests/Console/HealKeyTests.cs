@@ -21,7 +21,8 @@ public sealed class HealKeyTests
 
         Assert.Empty(Changes);
         Assert.Contains("including: S2 deactivated, losing 5% of jobs", _console.Screen);
-        Assert.DoesNotContain(_console.Run.Stories, story => story.IsRepair && story.IsListed);
+        Assert.DoesNotContain(
+            _console.Run.Stories, story => story.Kind != StoryKind.Disturbance && story.IsListed);
     }
 
     [Theory]

@@ -100,7 +100,7 @@ public sealed class JobsConsoleTests
         console.Press("V n o Enter");
 
         Assert.Contains(Hint, before);
-        Assert.Equal(["expect set retries_jobs=false"], console.Lines);
+        Assert.Equal(["expect set retries_jobs=no"], console.Lines);
         Assert.DoesNotContain(Hint, console.Screen);
     }
 

@@ -69,12 +69,10 @@ public sealed class ShownAnswerTests
         var steps = new StorySteps(default);
         steps.Add(default, StepText.OfFinding("lint error RULE", "web-1: no room"), false);
         var step = Assert.Single(steps.ToList());
-        var ofOlderMock = step with { Finding = null };
         var story = new ActionStory(1, default, "", "") { Summary = summary };
 
         Assert.NotNull(step.Finding);
         Assert.Equal(shown, StoryText.BesideVerdict(step, story).Text);
-        Assert.Equal(shown, StoryText.BesideVerdict(ofOlderMock, story).Text);
     }
 
     private ActionResult Act(string line)

@@ -10,13 +10,19 @@ public sealed class TimelineFeedTests
     public void The_timeline_row_of_an_action_shows_its_effect_or_why_it_was_refused()
     {
         Add(new JournalEntry { Kind = JournalKind.Action, Detail = "undo" });
-        Add(new JournalEntry { Kind = JournalKind.Note, Detail = "undo: 1 agent healed" });
+        Add(NoteOf("1 agent healed", isRefusal: false));
         Add(new JournalEntry { Kind = JournalKind.Action, Detail = "undo" });
-        Add(new JournalEntry { Kind = JournalKind.Note, Detail = "undo: refused: nothing left" });
+        Add(NoteOf("nothing left", isRefusal: true));
 
         Assert.Equal(
             ["undo ✓ 1 agent healed", $"undo {ThemeMarks.Failed} nothing left"],
             _feed.Rows.Select(row => row.Text));
+
+        static JournalEntry NoteOf(string text, bool isRefusal) => new()
+        {
+            Kind = JournalKind.Note,
+            Content = new ActionSummary("undo", text, isRefusal, ActionFacts.None),
+        };
     }
 
     [Fact]

@@ -175,15 +175,6 @@ public sealed class ExpectationTests
         }
     }
 
-    [Fact]
-    public void The_statements_of_an_older_mock_are_read_from_its_configuration_keys()
-    {
-        var design = ExpectationCopies.DesignOf(
-            [new("framework.timeout", "\"20s\""), new("framework.replicas", "many")]);
-
-        Assert.Equal(new() { Timeout = TimeSpan.FromSeconds(20) }, design);
-    }
-
     [Theory]
     [InlineData("timeout=soon", "timeout: ")]
     [InlineData("timeout=9s kind=servce", "did you mean")]

@@ -46,6 +46,27 @@ public sealed class JournalStoreTests
         Assert.All(details.SkipLast(wholeEntries), detail => Assert.Equal(81, detail?.Length));
     }
 
+    [Theory]
+    [InlineData(10, 3)]
+    [InlineData(100, null)]
+    public void A_shortened_note_keeps_the_result_of_an_action_with_a_short_line(
+        int lineLength, int? rule)
+    {
+        using var journal = new JournalStore(10, null, TimeProvider.System);
+        var line = new string('a', lineLength);
+        var text = new string('x', (int)LargeEntries.BytesMax);
+        var summary = new ActionSummary(line, text, IsRefusal: false, new() { RuleAdded = 3 });
+
+        journal.Add(new JournalEntry { Sequence = 1, Type = "", Detail = text, Content = summary });
+        journal.Add(new JournalEntry { Sequence = 2, Type = "", Detail = text });
+
+        var note = journal.Read(0, 1, JournalQuery.All).Single();
+        var kept = ActionSummary.Find(new() { Detail = line }, note);
+        Assert.True(note.IsShortened);
+        Assert.Equal(rule, kept?.Facts.RuleAdded);
+        Assert.InRange(kept?.Text.Length ?? 0, 0, 81);
+    }
+
     [Fact]
     public void Copying_an_empty_journal_yields_no_entries()
     {

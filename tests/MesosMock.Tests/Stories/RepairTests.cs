@@ -82,7 +82,7 @@ public sealed class RepairTests
     {
         var run = Play(bug, $"{CutTwo}@200;{lines}");
 
-        Assert.True(run.Stories[^1].IsRepair);
+        Assert.NotEqual(StoryKind.Disturbance, run.Stories[^1].Kind);
         Assert.Equal(listed, run.Cluster.View.StoriesByLastAction.Count);
     }
 

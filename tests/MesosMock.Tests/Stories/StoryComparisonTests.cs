@@ -68,7 +68,10 @@ public sealed class StoryComparisonTests
                 "a.toml", $"{Steps}web = ['{states}']", ScenarioOverrides.None).Scenario!;
             var told = inRun.Replace("_", "").Split(' ')
                 .Select(state => Enum.Parse<TaskState>(state, ignoreCase: true))
-                .Select(state => new ToldFailure("shop", 1, "web.1", state, IsService: true));
+                .Select(state => new ToldFailure("shop", 1, "web.1", state, IsService: true)
+            {
+                Agent = "S0",
+            });
             return StoryComparison.Compare(story, [.. told], hits: [], steps: []).Likeness;
         }
     }

@@ -4,26 +4,16 @@ using System.Reflection;
 namespace MesosMock.Tests.Transfer;
 
 /// <summary>Compares the public and internal properties of two objects, however deep.</summary>
-internal sealed class Difference(string? ignoredPath)
+internal sealed class Difference
 {
     private readonly HashSet<(object, object)> _same = [];
 
     /// <summary>Where two objects differ first, and how; null if nowhere.</summary>
     public static string? Find(object? expected, object? actual) =>
-        new Difference(null).Find(expected, actual, "");
-
-    /// <summary>Finds the first difference, ignoring one property, which is given in words:
-    /// "started at".</summary>
-    public static string? FindExcept(string property, object expected, object actual) =>
-        new Difference($".{property.Replace(" ", "")}").Find(expected, actual, "");
+        new Difference().Find(expected, actual, "");
 
     private string? Find(object? expected, object? actual, string path)
     {
-        if (path.Equals(ignoredPath, StringComparison.OrdinalIgnoreCase))
-        {
-            return null;
-        }
-
         if (expected is null || actual is null)
         {
             return expected is null && actual is null ? null : Describe(expected, actual, path);

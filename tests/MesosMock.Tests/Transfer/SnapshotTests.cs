@@ -127,7 +127,7 @@ public sealed class SnapshotTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void A_played_scenario_reaches_a_remote_console_in_its_released_place(bool hasProcess)
+    public void A_played_scenario_reaches_a_remote_console_also_without_a_process(bool hasProcess)
     {
         var cluster = Crowd(tasks: 4).Cluster;
         var watch = cluster.Simulator.Observers.Scheduler;
@@ -137,7 +137,7 @@ public sealed class SnapshotTests
         var came = _journey.Send(new() { View = new ClusterView(cluster.Simulator) }).View;
 
         Assert.Equal("a story", came?.Played?.Title);
-        Assert.Equal(hasProcess, came?.Scheduler?.Played is not null);
+        Assert.Equal(hasProcess, came?.Scheduler is not null);
         Assert.Same(watch.TakeSnapshot(), watch.TakeSnapshot());
     }
 
@@ -172,61 +172,21 @@ public sealed class SnapshotTests
     }
 
     [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void Snapshot_properties_that_only_mock_or_console_knows_are_skipped_and_listed(
-        bool isNewer)
+    [InlineData(-1, "a record is too short")]
+    [InlineData(1, "a record is too long")]
+    public void A_remote_console_refuses_a_record_with_other_properties(int surplus, string reason)
     {
-        var sent = new TestCluster().Cluster.View;
-        var output = new ByteBuffer();
-        foreach (var piece in new SnapshotWriter().Write(new() { View = sent }))
-        {
-            Rewrite(piece.Span, isNewer, output);
-        }
+        var sent = new SnapshotWriter().Write(new() { View = new TestCluster().Cluster.View })
+            .SelectMany(piece => piece.ToArray()).ToArray();
+        var first = TransferRecord.Read(sent);
+        var content = sent.AsSpan(TransferRecord.HeadSize, first.Length + surplus);
+        var changed = new ByteBuffer();
+        TransferRecord.Write(first.Kind, first.Number, content, changed);
 
-        var (reader, snapshots) = (new SnapshotReader(), new List<ClusterSnapshot>());
-        Assert.Equal(output.Length, reader.Read(output.Span, snapshots));
+        var error = Assert.Throws<FormatException>(
+            () => new SnapshotReader().Read(changed.Span, []));
 
-        Assert.Equal(isNewer ? ["novelties"] : [], reader.Unknown);
-        Assert.Equal(isNewer ? 0 : 1, reader.Untold.Count(name => name.Length > 0));
-        var untold = string.Concat(reader.Untold);
-        Assert.Null(Difference.FindExcept(untold, sent, Assert.Single(snapshots).View));
-    }
-
-    /// <summary>Simulates a newer or an older mock by appending one property to serialized
-    /// snapshots, or removing their last one.</summary>
-    private static void Rewrite(ReadOnlySpan<byte> piece, bool isNewer, ByteBuffer output)
-    {
-        while (piece.Length > 0)
-        {
-            var record = TransferRecord.Read(piece);
-            var content = new ByteBuffer();
-            content.Add(piece.Slice(TransferRecord.HeadSize, record.Length));
-            if (isNewer && record.Kind == Shapes.Cluster.Number)
-            {
-                content.Add(0L);
-            }
-            else if (isNewer && record is { Kind: TransferRecord.Names, Number: var shape }
-                && shape == Shapes.Cluster.Number)
-            {
-                var names = content.Span[1..].ToArray();
-                var count = content.Span[0] / 2 + 1;
-                content.Clear();
-                content.Add((long)count);
-                content.Add(names);
-                content.Add("novelties");
-            }
-            else if (record.Kind == Shapes.Cluster.Number)
-            {
-                var last = content.Span[..^1].LastIndexOfAnyInRange((byte)0, (byte)0x7F);
-                var rest = content.Span[..(last + 1)].ToArray();
-                content.Clear();
-                content.Add(rest);
-            }
-
-            TransferRecord.Write(record.Kind, record.Number, content.Span, output);
-            piece = piece[(TransferRecord.HeadSize + record.Length)..];
-        }
+        Assert.Equal(reason, error.Message);
     }
 
     private static TestCluster Crowd(int tasks)

@@ -196,10 +196,7 @@ internal static class ExpectationForm
                 : FrameworkDesign.Unstated;
         }
 
-        // An older mock knows fewer spellings.
-        return ExpectationKey.Find(row.Key) is { } key && key.Type.Check(value) is null
-            ? key.Normalize(value)
-            : value;
+        return value;
     }
 
     private sealed record Row(string Key, FormField Field);

@@ -20,8 +20,8 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
     private const int TrendWidthMin = 16;
     private const int TrendWidthMax = 38;
 
-    /// <summary>Null for a framework that the mock does not judge, such as one of its background,
-    /// and from an older mock.</summary>
+    /// <summary>Null for a framework that the mock does not judge, such as one of its background.
+    /// </summary>
     public FrameworkHealth? Health { get; private init; }
 
     public BoardTarget Target => new(BoardKind.Framework, id.Value);
@@ -62,16 +62,8 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         return lines;
     }
 
-    /// <summary>An older mock sends only the jobs of the framework under test.</summary>
-    public static JobsView? FindJobs(FrameworkId id, ClusterView view)
-    {
-        if (view.Health.FirstOrDefault(health => health.Id == id) is { } own)
-        {
-            return own.Jobs;
-        }
-
-        return view.Tested?.Framework == id ? view.Tested.Jobs : null;
-    }
+    public static JobsView? FindJobs(FrameworkId id, ClusterView view) =>
+        view.Health.FirstOrDefault(health => health.Id == id)?.Jobs;
 
     public bool Has(BoardTarget cursor) =>
         cursor.Kind is BoardKind.Framework or BoardKind.Jobs && cursor.Name == id.Value;

@@ -150,7 +150,7 @@ internal sealed record SeenWork(
     };
 }
 
-/// <summary>Whether a framework's work has come to an end. Snapshots store the numbers.</summary>
+/// <summary>Whether a framework's work has come to an end.</summary>
 internal enum WorkEnd
 {
     /// <summary>Nobody has waited for an end.</summary>

@@ -74,8 +74,8 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     public bool HasServices => Running > 0 || Expected > 0;
 }
 
-/// <summary>The states of a framework's health, the worst last. Snapshots store the numbers, and
-/// the control API shows the names.</summary>
+/// <summary>The states of a framework's health, the worst last. The control API shows the names.
+/// </summary>
 internal enum HealthState
 {
     /// <summary>The framework has left or exited, and nothing is wrong with that.</summary>

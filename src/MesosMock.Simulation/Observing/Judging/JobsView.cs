@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>What has become of a job. Snapshots store the numbers.</summary>
+/// <summary>What has become of a job.</summary>
 internal enum JobFate
 {
     Running,
@@ -79,8 +79,7 @@ internal sealed record JobView(string Name, JobFate Fate, IReadOnlyList<JobLaunc
 internal sealed record JobLaunchView(
     string Task, string Agent, Instant At, TaskState? State, Instant? EndedAt)
 {
-    /// <summary>The task's name; null from an older mock.</summary>
-    public string? TaskName { get; init; }
+    public string TaskName { get; init; } = "";
 
     /// <inheritdoc cref="TaskLabel.HasTwin"/>
     public bool TaskHasTwin { get; init; }

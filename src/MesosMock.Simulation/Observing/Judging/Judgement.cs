@@ -3,8 +3,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Whether a framework has recovered. Snapshots store the enums in this file by number, so
-/// add new values at the end.</summary>
+/// <summary>Whether a framework has recovered.</summary>
 /// <param name="Verdict">The verdict.</param>
 /// <param name="Problem">Why the framework is not steady; null if it is.</param>
 /// <param name="Doubt">Why the framework may not be to blame; null for no such reason.</param>

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
@@ -182,10 +183,8 @@ internal static class JudgementText
             ProblemKind.RecentChange when problem.Detail is not "" => problem.Detail,
             ProblemKind.RecentChange =>
                 $"its stream and tasks have not stayed the same for {problem.Expected}s",
-
-            // A fallback text, since a newer mock may send a kind of problem that this console does
-            // not know.
-            _ => $"{name} is not steady",
+            ProblemKind.ConditionUnmet => $"{name} is not steady",
+            var kind => throw new UnreachableException($"The problem {kind} has no words."),
         };
     }
 
@@ -293,10 +292,7 @@ internal static class JudgementText
             DoubtKind.NoProbe => "the probe cannot start; check the command of --probe",
             DoubtKind.MissingCapability => subject,
             DoubtKind.TimeUsedUp => $"the mock's own delays took {subject} of the timeout",
-
-            // A fallback text, since a newer mock may send a reason that this console does not
-            // know.
-            _ => "the mock cannot tell",
+            var kind => throw new UnreachableException($"The doubt {kind} has no words."),
         };
     }
 }

@@ -60,7 +60,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// so that a remote console gets it only once.</summary>
     public SchedulerView? TakeSnapshot()
     {
-        var snapshot = View is null ? null : View with { Played = Played, Framework = Name };
+        var snapshot = View is null ? null : View with { Framework = Name };
         _snapshot = snapshot == _snapshot ? _snapshot : snapshot;
         return _snapshot;
     }

@@ -19,22 +19,11 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// </summary>
     public string End { get; init; } = "";
 
-    /// <summary>What happened, with at most one reason and without times. An older mock sends
-    /// none, so <see cref="End"/> is shown instead.</summary>
-    public string Summary
-    {
-        get => field.Length > 0 ? field : End;
-        init;
-    } = "";
+    /// <summary>What happened, with at most one reason and without times.</summary>
+    public string Summary { get; init; } = "";
 
-    /// <summary>The verdict at this moment. An older mock sends only the outcome.</summary>
-    public Verdict Verdict => Outcome switch
-    {
-        _ when Judgement is not null => StoryVerdict.ShownFor(Judgement),
-        StoryOutcome.Recovered or StoryOutcome.Unharmed => Verdict.Pass,
-        StoryOutcome.Failed => Verdict.Fail,
-        _ => Verdict.Open,
-    };
+    /// <summary>The verdict at this moment.</summary>
+    public Verdict Verdict => Judgement is null ? Verdict.Open : StoryVerdict.ShownFor(Judgement);
 
     /// <summary>When the frameworks first recovered; null if they have not.</summary>
     public TimeSpan? RecoveredAfter { get; init; }
@@ -57,8 +46,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// none.</summary>
     public Lapse? Lapse { get; init; }
 
-    /// <summary>The judgement from which the story's outcome and last line are derived; null from
-    /// an older mock.</summary>
+    /// <summary>The judgement from which the story's outcome and last line are derived; null until
+    /// the story is judged.</summary>
     public Judgement? Judgement { get; init; }
 
     /// <summary>The other actions that a test exported from this story needs; see
@@ -68,13 +57,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>The linter's findings during the story.</summary>
     public IReadOnlyList<StoryFinding> Findings { get; init; } = [];
 
-    /// <summary>The story's title: what the user did. An older mock sends none, so the action's
-    /// effect is shown instead.</summary>
-    public string Title
-    {
-        get => field.Length > 0 ? field : Effect;
-        init;
-    } = "";
+    /// <summary>The story's title: what the user did.</summary>
+    public string Title { get; init; } = Effect;
 
     /// <summary>The repair that has ended the action; null for none.</summary>
     public StoryUndo? Repair { get; init; }
@@ -97,12 +81,11 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// that may lack one in its place.</summary>
     public IReadOnlyList<string> OpenTasks { get; init; } = [];
 
-    /// <summary>When the story got its verdict; null while it goes on, and from an older mock.
-    /// </summary>
+    /// <summary>When the story got its verdict; null while it goes on.</summary>
     public Instant? EndedAt { get; init; }
 
-    /// <summary>The tested framework's work; null without a framework, if the user has stated
-    /// it, and from an older mock.</summary>
+    /// <summary>The tested framework's work; null without a framework, and if the user has stated
+    /// it.</summary>
     public SeenWork? Work { get; init; }
 
     /// <summary>The failures that frameworks were told of, the oldest first.</summary>
@@ -120,14 +103,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
 
     public StoryKind Kind { get; init; }
 
-    /// <summary>The kind as a released flag of snapshots and of the control API.</summary>
     public bool IsHeal => Kind == StoryKind.Heal;
-
-    /// <summary>The kind as a released flag of snapshots: the action only ends failures.</summary>
-    public bool IsRepair => Kind != StoryKind.Disturbance;
-
-    /// <summary>The kind as a released flag of snapshots.</summary>
-    public bool IsStep => Kind == StoryKind.Step;
 
     /// <summary>Whether people see the story and its verdict. A repair earns no pass, but what
     /// returns with it may reveal a bug.</summary>
@@ -161,8 +137,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>Whether the framework's process has exited, and a correct one may do so.</summary>
     public bool HasAllowedExit { get; init; }
 
-    /// <summary>Null without a framework, for a story without an action, and from an older mock.
-    /// </summary>
+    /// <summary>Null without a framework, and for a story without an action.</summary>
     public StoryMoment? Moment { get; init; }
 
     /// <summary>The verdict of <see cref="SoFarLine"/>; null unless the story has that line.
@@ -182,7 +157,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     public string? CauseAtStop { get; init; }
 
     /// <summary>The frameworks that the failure has hit, in the order of their first hits. Empty
-    /// before a hit, and from an older mock.</summary>
+    /// before a hit.</summary>
     public IReadOnlyList<StoryFramework> Frameworks { get; init; } = [];
 
     /// <summary>The verdict that people see. A doubt that may still end leaves a story open.
@@ -240,6 +215,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         {
             Outcome = Outcome,
             End = End,
+            Summary = Summary,
             Judgement = Judgement,
             OpenProblem = repair.OpenProblem,
         };
@@ -271,8 +247,7 @@ internal enum StoryKind
     Heal,
 }
 
-/// <summary>Where the failure of a story comes from. Snapshots store these values by number.
-/// </summary>
+/// <summary>Where the failure of a story comes from.</summary>
 internal enum StorySource
 {
     Action,
@@ -287,12 +262,8 @@ internal enum StorySource
 /// none.</param>
 internal sealed record StoryUndo(long Sequence, Instant Time, LastingProblem? OpenProblem)
 {
-    /// <summary>What the user did. An older mock sends none.</summary>
-    public string Title
-    {
-        get => field.Length > 0 ? field : "undo";
-        init;
-    } = "";
+    /// <summary>What the user did.</summary>
+    public required string Title { get; init; }
 }
 
 /// <summary>A lint rule that a framework violated during a story.</summary>
@@ -316,7 +287,7 @@ internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text
     /// shows it.</summary>
     public bool IsDetail { get; init; }
 
-    /// <summary>Null unless the step tells of a lint finding, and from an older mock.</summary>
+    /// <summary>Null unless the step tells of a lint finding.</summary>
     public StepFinding? Finding { get; init; }
 }
 

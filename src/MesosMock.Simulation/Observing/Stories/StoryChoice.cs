@@ -97,15 +97,12 @@ internal sealed record StoryChoice(long Sequence, string Title)
     /// lasts.</summary>
     public static bool HasGoneWrong(ActionStory story)
     {
-        // An older mock does not report which other actions were active, so its stories cannot be
-        // exported on their own.
-        var isOfOlderMock = story.Judgement is null;
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed
             || story.Verdict == Verdict.Weak;
         var hasLastingProblem = story.OpenProblem?.Length >= LastingProblem.LengthMin
             || story.Stops.Any(stop => stop.OpenProblem?.Length >= LastingProblem.LengthMin)
             || FindStartOfLastingProblem(story) is not null;
-        return !isOfOlderMock && (endsBadly || hasLastingProblem);
+        return endsBadly || hasLastingProblem;
     }
 
     /// <returns>The journal number of the story's action, repair or unmended failure; null if no

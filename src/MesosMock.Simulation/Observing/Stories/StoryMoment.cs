@@ -13,8 +13,8 @@ internal sealed record StoryMoment(int Staging, int Starting, int Running, bool 
     /// <summary>Whether the framework was away, and no action had caused that.</summary>
     public bool WasAway { get; init; }
 
-    /// <summary>The framework's name; null from an older mock.</summary>
-    public string? Framework { get; init; }
+    /// <summary>The framework's name.</summary>
+    public required string Framework { get; init; }
 
     public bool HasStartingTasks => Staging + Starting > 0;
 

@@ -82,7 +82,8 @@ internal sealed record TestedChoice(string? Name, IReadOnlyList<string> Others)
 
     private static bool IsNoPass(ActionStory story) => story.ShownVerdict != Verdict.Pass;
 
-    /// <summary>An older mock does not list the frameworks that were hit.</summary>
+    /// <summary>A failure that has hit no framework leaves the blame to the story's problem.
+    /// </summary>
     private static IEnumerable<string> FindBlamed(ActionStory story)
     {
         var problem = story.Judgement?.Problem ?? story.Judgement?.Weakness;

@@ -12,8 +12,8 @@ namespace MesosMock.Simulation.Stories;
 internal sealed record ToldFailure(
     string Framework, int Replica, string Task, TaskState State, bool IsService)
 {
-    /// <summary>The short id of the task's agent; null from an older mock.</summary>
-    public string? Agent { get; init; }
+    /// <summary>The short id of the task's agent.</summary>
+    public required string Agent { get; init; }
 }
 
 /// <summary>The newest failures that frameworks were told of, by which a test is compared with the

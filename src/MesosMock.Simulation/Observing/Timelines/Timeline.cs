@@ -170,7 +170,6 @@ internal sealed record Lane(LaneKind Kind, string Name, string Work)
     public bool GotKillWhileLive { get; set; }
 }
 
-// Snapshots store this enum and the next by number, so add new values at the end.
 internal enum LaneKind
 {
     Stream,
