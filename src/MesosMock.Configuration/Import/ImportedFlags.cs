@@ -162,8 +162,7 @@ internal sealed class ImportedFlags
                 return ("", DescribeMissing(path, keys));
             }
 
-            var content = TextFile.Decode(InputFile.Read(path));
-            return (content.Trim(TextFile.ByteOrderMark).Trim(), null);
+            return (TextFile.Decode(InputFile.Read(path)).Trim(), null);
         }
         catch (Exception error) when (
             error is IOException or UnauthorizedAccessException or FormatException)

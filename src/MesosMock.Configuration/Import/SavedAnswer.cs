@@ -6,77 +6,69 @@ using System.Text.RegularExpressions;
 namespace MesosMock.Configuration.Import;
 
 /// <summary>
-/// Finds the JSON in a saved response, which may have a byte order mark, be in PowerShell's
-/// encoding, be compressed, or start with the headers that <c>curl -i</c> prints.
+/// Finds the JSON in a saved response, which may be compressed, or start with the headers that
+/// <c>curl -i</c> prints.
 /// </summary>
 internal static partial class SavedAnswer
 {
-    // The most wrappers around the saved JSON. Compression, an encoding, a byte order mark and HTTP
-    // headers each count as one.
+    /// <summary>The problem of a file that cannot be decoded.</summary>
+    public const string NoText = "is no text in UTF-8, or in UTF-16 with a byte order mark; save "
+        + "it as UTF-8, or ask for JSON with the header Accept: application/json";
+
+    // The most wrappers around the saved JSON. Compression and HTTP headers each count as one.
     private const int LayersMax = 8;
 
     private const int HeadBytesMax = 64 * 1024;
     private const int ExaminedBytesMax = 4096;
     private const int ShownMax = 60;
-    private const char ReplacementCharacter = '\uFFFD';
 
     private static ReadOnlySpan<byte> GzipSignature => [0x1F, 0x8B];
+
+    private static ReadOnlySpan<byte> ZipSignature => "PK"u8;
 
     /// <summary>Returns the JSON as UTF-8.</summary>
     /// <param name="file">The file; the returned stream owns it.</param>
     /// <exception cref="FormatException">The file contains no JSON; the message says what it
     /// contains instead.</exception>
+    /// <exception cref="DecoderFallbackException">The file is no text. The returned stream may
+    /// throw this, too.</exception>
     public static Stream Open(Stream file)
     {
-        var layer = new PeekedStream(file);
+        var content = Unwrap(file);
+        if (content.Peek(ZipSignature.Length).StartsWith(ZipSignature))
+        {
+            throw new FormatException("is a ZIP archive; unpack it first");
+        }
+
+        // In UTF-16 the headers can be read only after decoding.
+        var json = Unwrap(new Utf8Stream(TextFile.Open(content)));
+        return FindProblem(json.Peek(ExaminedBytesMax)) is { } problem
+            ? throw new FormatException(problem)
+            : json;
+    }
+
+    /// <returns>The content inside all compression and headers.</returns>
+    private static PeekedStream Unwrap(Stream wrapped)
+    {
+        var layer = new PeekedStream(wrapped);
         for (var count = 0; count < LayersMax; count++)
         {
             var head = layer.Peek(HeadBytesMax);
-            if (Unwrap(layer, head) is { } inner)
+            if (head.StartsWith(GzipSignature))
             {
-                layer = inner;
-                continue;
+                layer = new PeekedStream(new GZipStream(layer, CompressionMode.Decompress));
             }
-
-            if (FindProblem(head) is { } problem)
+            else if (head.StartsWith("HTTP/"u8))
             {
-                throw new FormatException(problem);
+                layer.Skip(EndOfHeaders(head));
             }
-
-            return layer;
+            else
+            {
+                return layer;
+            }
         }
 
         throw new FormatException("is packed too often");
-    }
-
-    /// <returns>The content inside the outermost layer; null if no layer is left.</returns>
-    private static PeekedStream? Unwrap(PeekedStream layer, ReadOnlySpan<byte> head)
-    {
-        if (head.StartsWith(GzipSignature))
-        {
-            return new PeekedStream(new GZipStream(layer, CompressionMode.Decompress));
-        }
-
-        var encoding = TextFile.EncodingOf(head);
-        if (encoding.CodePage != Encoding.UTF8.CodePage)
-        {
-            return new PeekedStream(Encoding.CreateTranscodingStream(
-                layer, encoding, new UTF8Encoding(encoderShouldEmitUTF8Identifier: false)));
-        }
-
-        if (head.StartsWith(Encoding.UTF8.Preamble))
-        {
-            layer.Skip(Encoding.UTF8.Preamble.Length);
-            return layer;
-        }
-
-        if (head.StartsWith("HTTP/"u8))
-        {
-            layer.Skip(EndOfHeaders(head));
-            return layer;
-        }
-
-        return null;
     }
 
     /// <summary>Finds the end of the first response's headers.</summary>
@@ -121,11 +113,15 @@ internal static partial class SavedAnswer
     /// one.</returns>
     private static string? FindProblem(ReadOnlySpan<byte> head)
     {
-        var length = Math.Min(head.Length, ExaminedBytesMax);
-        var text = Encoding.UTF8.GetString(head[..length]).TrimStart();
+        var text = Encoding.UTF8.GetString(head).TrimStart();
         if (text.Length == 0)
         {
             return "is empty; was the request refused, or is the disk full?";
+        }
+
+        if (text.Contains('\0'))
+        {
+            return NoText;
         }
 
         if (text.StartsWith('{'))
@@ -140,15 +136,10 @@ internal static partial class SavedAnswer
             return $"is a page of HTML{name}, not a state; does the address ask for a login?";
         }
 
-        if (text.StartsWith("PK", StringComparison.Ordinal))
-        {
-            return "is a ZIP archive; unpack it first";
-        }
-
         var firstLine = text.Split('\n')[0].Trim();
-        if (firstLine.Any(char.IsControl) || firstLine.Contains(ReplacementCharacter))
+        if (firstLine.Any(char.IsControl))
         {
-            return "is no text; ask for JSON with the header Accept: application/json";
+            return NoText;
         }
 
         return $"is not JSON but begins with \"{Shorten(firstLine)}\"";
@@ -170,6 +161,46 @@ internal static partial class SavedAnswer
 
     [GeneratedRegex(@"\s+")]
     private static partial Regex Blanks();
+}
+
+/// <summary>A text as UTF-8, the only encoding that .NET's reader of JSON takes.</summary>
+internal sealed class Utf8Stream(StreamReader text) : SequentialStream(FileAccess.Read)
+{
+    private const int ChunkLength = 16 * 1024;
+
+    private readonly Encoder _encoder = Encoding.UTF8.GetEncoder();
+    private readonly char[] _characters = new char[ChunkLength];
+    private readonly byte[] _bytes = new byte[Encoding.UTF8.GetMaxByteCount(ChunkLength)];
+    private Memory<byte> _unread;
+
+    public override int Read(Span<byte> buffer)
+    {
+        if (_unread.IsEmpty)
+        {
+            var chunk = _characters.AsSpan(0, text.ReadBlock(_characters));
+            if (text.CurrentEncoding is not UTF8Encoding && chunk.Contains(TextFile.Replacement))
+            {
+                throw new DecoderFallbackException("The text is broken UTF-16.");
+            }
+
+            _unread = _bytes.AsMemory(0, _encoder.GetBytes(chunk, _bytes, flush: false));
+        }
+
+        var count = Math.Min(buffer.Length, _unread.Length);
+        _unread.Span[..count].CopyTo(buffer);
+        _unread = _unread[count..];
+        return count;
+    }
+
+    protected override void Dispose(bool disposing)
+    {
+        if (disposing)
+        {
+            text.Dispose();
+        }
+
+        base.Dispose(disposing);
+    }
 }
 
 /// <summary>A stream that allows peeking at its first bytes.</summary>

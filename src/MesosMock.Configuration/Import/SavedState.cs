@@ -55,10 +55,14 @@ internal sealed class SavedState
         {
             throw new FormatException("is compressed, and cut off or damaged; save it again");
         }
+        catch (DecoderFallbackException)
+        {
+            throw new FormatException(SavedAnswer.NoText);
+        }
         catch (InvalidOperationException)
         {
-            // The library throws this exception for text that is not UTF-8.
-            throw new FormatException($"is not UTF-8 after {json?.BytesConsumed:N0} bytes");
+            // The library throws this exception for an escape of half a surrogate pair.
+            throw new FormatException($"is not Unicode after {json?.BytesConsumed:N0} bytes");
         }
     }
 }

@@ -297,8 +297,7 @@ internal static class TlsReader
         {
             try
             {
-                var text = TextFile.Decode(InputFile.Read(path));
-                all.ImportFromPem(text.TrimStart(TextFile.ByteOrderMark));
+                all.ImportFromPem(TextFile.Decode(InputFile.Read(path)));
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException
                 or FormatException or CryptographicException)

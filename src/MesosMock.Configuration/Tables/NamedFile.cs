@@ -2,7 +2,7 @@ namespace MesosMock.Configuration.Tables;
 
 /// <summary>A text file that a key of the configuration names.</summary>
 /// <param name="Path">The file's path, as the process opens it.</param>
-/// <param name="Text">The file's content, without a byte order mark.</param>
+/// <param name="Text">The file's content.</param>
 internal sealed record NamedFile(string Path, string Text)
 {
     /// <summary>The prefix that Mesos allows before a path.</summary>
@@ -22,8 +22,7 @@ internal sealed record NamedFile(string Path, string Text)
         var path = Resolve(section, key, name);
         try
         {
-            var text = TextFile.Decode(InputFile.Read(path));
-            return new(path, text.TrimStart(TextFile.ByteOrderMark));
+            return new(path, TextFile.Decode(InputFile.Read(path)));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException
             or FormatException or ArgumentException)

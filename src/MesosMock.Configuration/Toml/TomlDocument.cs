@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace MesosMock.Configuration.Toml;
 
 /// <summary>
@@ -10,9 +8,6 @@ internal sealed class TomlDocument
 {
     /// <summary>Maximum nesting of tables and arrays.</summary>
     public const int DepthMax = 200;
-
-    private static readonly UTF8Encoding StrictUtf8 =
-        new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
     private readonly List<int> _lineStarts = [0];
 
@@ -40,23 +35,6 @@ internal sealed class TomlDocument
     /// <summary>Parses TOML text, continuing after syntax errors where possible.</summary>
     public static TomlDocument Read(string text) => new(text);
 
-    /// <summary>Parses the bytes of a file.</summary>
-    /// <exception cref="TomlSyntaxException">The bytes are not TOML in UTF-8.</exception>
-    public static TomlDocument Parse(ReadOnlySpan<byte> bytes)
-    {
-        try
-        {
-            return Parse(StrictUtf8.GetString(bytes));
-        }
-        catch (DecoderFallbackException error)
-        {
-            // The exception only has a byte offset; line and column are more useful.
-            var good = Encoding.UTF8.GetString(bytes[..Math.Max(0, error.Index)]);
-            throw new TomlSyntaxException(
-                "the text is not UTF-8", PositionAfter(good));
-        }
-    }
-
     /// <summary>Parses TOML text.</summary>
     /// <exception cref="TomlSyntaxException">The text is not TOML.</exception>
     public static TomlDocument Parse(string text)
@@ -81,21 +59,7 @@ internal sealed class TomlDocument
         }
 
         var column = offset - _lineStarts[lineIndex] + 1;
-        if (lineIndex == 0 && offset > 0 && Text.StartsWith(TextFile.ByteOrderMark))
-        {
-            // Editors do not show a byte order mark.
-            column--;
-        }
-
         return (lineIndex + 1, column);
-    }
-
-    private static (int Line, int Column) PositionAfter(string text)
-    {
-        var line = text.AsSpan().Count('\n') + 1;
-        var lastLineStart = text.LastIndexOf('\n') + 1;
-        var lastLineLength = text.Length - lastLineStart;
-        return (line, lastLineLength + 1);
     }
 }
 

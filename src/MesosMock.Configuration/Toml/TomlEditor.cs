@@ -82,11 +82,6 @@ internal static partial class TomlEditor
     private static string RemoveUpToComment(string text, TomlSpan span)
     {
         var start = StartOfLine(text, span.Start);
-        if (start == 0 && text.StartsWith(TextFile.ByteOrderMark))
-        {
-            start = 1;
-        }
-
         var rest = text.AsSpan(span.End).TrimStart(" \t\r");
         return string.Concat(text.AsSpan(0, start), rest is ['\n', .. var next] ? next : rest);
     }
@@ -223,8 +218,7 @@ internal static partial class TomlEditor
     {
         if (offset == text.Length)
         {
-            var isEmpty = text.TrimStart(TextFile.ByteOrderMark).Length == 0;
-            var separator = isEmpty || text.EndsWith('\n') ? "" : newline;
+            var separator = text.Length == 0 || text.EndsWith('\n') ? "" : newline;
             return $"{text}{separator}{line}{newline}";
         }
 
@@ -234,17 +228,12 @@ internal static partial class TomlEditor
             start = StartOfPreviousLine(text, start);
         }
 
-        if (start == 0 && text.StartsWith(TextFile.ByteOrderMark))
-        {
-            start = 1;
-        }
-
         return text.Insert(start, line + newline + newline);
     }
 
     private static bool IsComment(string text, int lineStart)
     {
-        return text.AsSpan(lineStart).TrimStart("\uFEFF \t").StartsWith("#");
+        return text.AsSpan(lineStart).TrimStart(" \t").StartsWith("#");
     }
 
     private static string AppendTable(string text, IReadOnlyList<string> path, string valueText)

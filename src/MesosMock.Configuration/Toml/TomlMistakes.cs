@@ -16,7 +16,7 @@ internal static partial class TomlMistakes
     /// <summary>Detects JSON and YAML; null for other texts.</summary>
     public static TomlMistake? FindOtherFormat(string text)
     {
-        var content = text.AsSpan().TrimStart("\uFEFF \t\r\n");
+        var content = text.AsSpan().TrimStart(" \t\r\n");
         if (content is ['{', ..])
         {
             var start = text.Length - content.Length;
@@ -53,15 +53,14 @@ internal static partial class TomlMistakes
     /// <summary>Converts the errors of Tomlyn, in the order of the text.</summary>
     /// <param name="diagnostics">Errors of Tomlyn, in any order.</param>
     /// <param name="text">The text.</param>
-    /// <param name="markLength">Characters that Tomlyn does not count at the start.</param>
     public static IEnumerable<TomlMistake> FromDiagnostics(
-        IEnumerable<DiagnosticMessage> diagnostics, string text, int markLength)
+        IEnumerable<DiagnosticMessage> diagnostics, string text)
     {
         var reportedUpTo = -1;
         var errors =
             from error in diagnostics
             where error.Kind == DiagnosticMessageKind.Error
-            let offset = Math.Clamp(error.Span.Offset + markLength, 0, text.Length)
+            let offset = Math.Clamp(error.Span.Offset, 0, text.Length)
             orderby offset
             select (offset, error.Message);
         foreach (var (offset, message) in errors)
@@ -397,7 +396,7 @@ internal static partial class TomlMistakes
         char.IsLetterOrDigit(character) || character is '-' or '_';
 
     // YAML has "key:" in the first line that is not blank, a comment or "---".
-    [GeneratedRegex(@"^\uFEFF?(?:[ \t\r]*(?:#.*|---.*)?\n)*([\w.-]+):(?:\s|$)")]
+    [GeneratedRegex(@"^(?:[ \t\r]*(?:#.*|---.*)?\n)*([\w.-]+):(?:\s|$)")]
     private static partial Regex YamlStart();
 
     // Matches a key such as token = or "secret":.

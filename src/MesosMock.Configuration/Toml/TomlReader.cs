@@ -26,9 +26,6 @@ internal sealed class TomlReader(string text)
         span: default,
         new TomlInsertion(TomlInsertionForm.LineBefore, text.Length, Prefix: ""));
 
-    // Tomlyn's offsets start after a byte order mark.
-    private readonly int _markLength = text.StartsWith(TextFile.ByteOrderMark) ? 1 : 0;
-
     // Offsets of the errors that Tomlyn found, in order.
     private int[] _errorOffsets = [];
 
@@ -73,7 +70,7 @@ internal sealed class TomlReader(string text)
             return;
         }
 
-        var syntaxErrors = TomlMistakes.FromDiagnostics(document.Diagnostics, text, _markLength);
+        var syntaxErrors = TomlMistakes.FromDiagnostics(document.Diagnostics, text);
         _mistakes.AddRange(syntaxErrors.Take(MistakesMax));
         _errorOffsets = [.. _mistakes.Select(mistake => mistake.Offset).Order()];
         foreach (var pair in document.KeyValues)
@@ -385,10 +382,10 @@ internal sealed class TomlReader(string text)
         return _lineStart;
     }
 
-    private int StartOf(SyntaxNode node) => node.Span.Start.Offset + _markLength;
+    private int StartOf(SyntaxNode node) => node.Span.Start.Offset;
 
     /// <summary>Tomlyn's spans end at the last character, ours after it.</summary>
-    private int EndOf(SyntaxNode node) => node.Span.End.Offset + _markLength + 1;
+    private int EndOf(SyntaxNode node) => node.Span.End.Offset + 1;
 
     private TomlTable? Refuse(TomlEntry entry, TomlSpan place)
     {

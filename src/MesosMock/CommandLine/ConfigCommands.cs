@@ -218,7 +218,7 @@ internal static class ConfigCommands
             using var input = context.OpenInput();
             try
             {
-                var document = TomlDocument.Parse(InputFile.ReadAll(input));
+                var document = TomlDocument.Parse(TextFile.Decode(InputFile.ReadAll(input)));
                 var json = TomlTypedJson.Write(document);
                 context.Output.WriteLine(Encoding.UTF8.GetString(json));
                 return ExitCodes.Good;
@@ -228,6 +228,11 @@ internal static class ConfigCommands
                 WriteLines(
                     context.Error,
                     [$"{error.Position.Line}:{error.Position.Column}: {error.Message}"]);
+                return ExitCodes.Refused;
+            }
+            catch (FormatException error)
+            {
+                context.Error.WriteLine($"standard input: {error.Message}");
                 return ExitCodes.Refused;
             }
             catch (IOException error)

@@ -22,7 +22,6 @@ public sealed class CtlScriptTests
     [LinuxTheory(Linux.Processes)]
     [InlineData("utf-8", "\n")]
     [InlineData("utf-8", "\r\n")]
-    [InlineData("utf-8", "\r")]
     [InlineData("utf-16", "\r\n")]
     public async Task A_ctl_script_runs_whatever_its_encoding_and_line_endings(
         string encoding, string lineEnd)

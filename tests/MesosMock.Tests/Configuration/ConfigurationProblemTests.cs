@@ -342,7 +342,6 @@ public sealed class ConfigurationProblemTests
         Encoding[] encodings =
         [
             new UTF8Encoding(true), Encoding.Unicode, Encoding.BigEndianUnicode, Encoding.UTF32,
-            new UnicodeEncoding(false, byteOrderMark: false),
         ];
         foreach (var encoding in encodings)
         {

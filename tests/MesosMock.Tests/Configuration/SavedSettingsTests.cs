@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace MesosMock.Tests.Configuration;
 
 /// <summary>Saving ratios changes only the values that differ, and nothing else in the
@@ -23,9 +25,47 @@ public sealed class SavedSettingsTests
                 + "# Other.\n#ratio_task_gone = 0.0\n[log]\n",
             0.5));
 
-    [Fact]
-    public void Saving_ratios_keeps_the_line_endings() => Assert.Equal(
-        TextWith("0.5").Replace('\n', '\r'), Save(TextWith("0.3").Replace('\n', '\r'), 0.5));
+    [Theory]
+    [InlineData("utf-8", "\n")]
+    [InlineData("utf-16", "\r\n")]
+    [InlineData("utf-16BE", "\n")]
+    public void Saving_ratios_keeps_the_encoding_its_mark_and_the_line_ends(
+        string name, string lineEnd)
+    {
+        var encoding = Encoding.GetEncoding(name);
+        using var file = new TemporaryFile();
+        File.WriteAllBytes(file.Path, BytesOf("0.3"));
+
+        SaveShare(file.Path, 0.5);
+
+        Assert.Equal(BytesOf("0.5"), File.ReadAllBytes(file.Path));
+
+        byte[] BytesOf(string value) =>
+        [
+            .. encoding.Preamble,
+            .. encoding.GetBytes($"{TextWith(value)}# ü\n".ReplaceLineEndings(lineEnd)),
+        ];
+    }
+
+    [Theory]
+    [InlineData("2320 FC 0A", "not UTF-8")]
+    [InlineData("EFBBBF 2320 FC 0A", "not UTF-8")]
+    [InlineData("FFFE 2300 00D8 0A00", "broken UTF-16")]
+    [InlineData("2300 0A00", "without a byte order mark")]
+    [InlineData("2320 0D 2320 0D", "CR alone")]
+    public void Saving_leaves_a_file_alone_that_it_cannot_decode(string hex, string cause)
+    {
+        var bytes = Convert.FromHexString(hex.Replace(" ", ""));
+        using var file = new TemporaryFile();
+        File.WriteAllBytes(file.Path, bytes);
+
+        var ofRatio = Assert.Throws<IOException>(() => SaveShare(file.Path, 0.5));
+        var ofDesign = Assert.Throws<IOException>(() => SaveExpectation(file.Path, "replicas=3"));
+
+        Assert.Contains(cause, ofRatio.Message);
+        Assert.Contains(cause, ofDesign.Message);
+        Assert.Equal(bytes, File.ReadAllBytes(file.Path));
+    }
 
     [Theory]
     [InlineData("emulation = 1\n")]
@@ -110,8 +150,10 @@ public sealed class SavedSettingsTests
     private static string Save(string text, double share)
     {
         using var file = new TemporaryFile(text);
-        new SavedSettings(file.Path).Save([new(
-            Key, new RatioValue.Share(share), new RatioValue.Share(0))]);
+        SaveShare(file.Path, share);
         return File.ReadAllText(file.Path);
     }
+
+    private static void SaveShare(string path, double share) => new SavedSettings(path).Save(
+        [new(Key, new RatioValue.Share(share), new RatioValue.Share(0))]);
 }

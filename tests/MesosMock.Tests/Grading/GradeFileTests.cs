@@ -20,8 +20,8 @@ public sealed class GradeFileTests : IDisposable
         "agent-gone.verdict = 'lost'\n# a\n[peace] # b\n  verdict = 'weak'\nbecause = '#' # c",
         "agent-gone.verdict = 'lost'\n# a\n# b\n# c")]
     [InlineData(
-        "\uFEFFtakeover = { verdict = 'weak' } # a\r\nagent-gone.verdict = 'lost'\r\n",
-        "\uFEFF# a\r\nagent-gone.verdict = 'lost'\r\n")]
+        "takeover = { verdict = 'weak' } # a\r\nagent-gone.verdict = 'lost'\r\n",
+        "# a\r\nagent-gone.verdict = 'lost'\r\n")]
     [InlineData(
         "takeover.verdict = 'weak'\r\nagent-gone.verdict = 'lost'\r\ntakeover.because = ''\r\n",
         "agent-gone.verdict = 'lost'\r\n")]

@@ -40,7 +40,7 @@ public sealed class FlagsFromTests
          {"name": "cluster", "value": "My Prod"}, {"name": "offer_timeout", "value": "2mins"}]}}
         """)]
     [InlineData("HOME=/root\nMESOS_CLUSTER=My Prod\nLESS=--cluster=x\nMESOS_OFFER_TIMEOUT=2mins")]
-    [InlineData("\uFEFFMESOS_CLUSTER='My Prod'\r\nMESOS_OFFER_TIMEOUT=2mins # why\r\n\r\n")]
+    [InlineData("MESOS_CLUSTER='My Prod'\r\nMESOS_OFFER_TIMEOUT=2mins # why\r\n\r\n")]
     [InlineData("export MESOS_CLUSTER=\"My Prod\"\n#MESOS_CLUSTER=x\n MESOS_OFFER_TIMEOUT=120 ")]
     [InlineData("Environment=\"MESOS_CLUSTER=My Prod\"\nEnvironment=MESOS_OFFER_TIMEOUT=2mins")]
     [InlineData("HOME=/\0MESOS_CLUSTER=My Prod\0MESOS_OFFER_TIMEOUT=2mins\0")]

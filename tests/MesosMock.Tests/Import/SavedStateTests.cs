@@ -117,7 +117,6 @@ public sealed class SavedStateTests
     [Theory]
     [InlineData("utf-8 with a mark")]
     [InlineData("utf-16")]
-    [InlineData("utf-16 without a mark")]
     [InlineData("gzip")]
     [InlineData("headers")]
     [InlineData("headers in utf-16")]
@@ -133,7 +132,6 @@ public sealed class SavedStateTests
         {
             "utf-8 with a mark" => [.. Encoding.UTF8.Preamble, .. plain],
             "utf-16" => [.. Encoding.Unicode.Preamble, .. Encoding.Unicode.GetBytes(State)],
-            "utf-16 without a mark" => Encoding.Unicode.GetBytes(State),
             "gzip" => Compress(plain),
             "headers" => [.. headers, .. plain],
             "headers in utf-16" =>
@@ -152,6 +150,7 @@ public sealed class SavedStateTests
     [InlineData("<html><title>Sign in</title>", "is a page of HTML with the title \"Sign in\"")]
     [InlineData("HTTP/1.1 503 Service Unavailable\r\n\r\n", "503 Service Unavailable\", not a")]
     [InlineData("HTTP/1.1 307 X\r\nLocation: //m2:5050/state\r\n\r\n", "; ask //m2:5050/state")]
+    [InlineData("PK\u0003\u0004", "is a ZIP archive")]
     [InlineData("No leader elected", "is not JSON but begins with \"No leader elected\"")]
     [InlineData("\u0008\u0009\u0001", "ask for JSON with the header Accept")]
     [InlineData("{\"slaves\": []}", "has no agents")]
@@ -162,6 +161,43 @@ public sealed class SavedStateTests
         var error = Assert.Throws<FormatException>(() => Read(Encoding.UTF8.GetBytes(content)));
 
         Assert.Contains(expected, error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("latin-1", 0)]
+    [InlineData("latin-1", 200_000)]
+    [InlineData("utf-16 without a mark", 0)]
+    [InlineData("broken utf-16", 0)]
+    [InlineData("broken utf-16", 200_000)]
+    public void A_master_state_in_another_encoding_is_refused(string way, int padding)
+    {
+        var start = $"{{\"a\": \"{new string(' ', padding)}";
+        var end = $"\", {State[1..]}";
+        byte[] content = way switch
+        {
+            "latin-1" => Encoding.Latin1.GetBytes($"{start}ü{end}"),
+            "utf-16 without a mark" => Encoding.Unicode.GetBytes(State),
+            _ => [0xFF, 0xFE, .. Utf16(start), 0x00, 0xD8, .. Utf16(end)],
+        };
+
+        var error = Assert.Throws<FormatException>(() => Read(content));
+
+        Assert.Equal(SavedAnswer.NoText, error.Message);
+
+        static byte[] Utf16(string text) => Encoding.Unicode.GetBytes(text);
+    }
+
+    [Fact]
+    public void Characters_survive_the_borders_between_the_chunks_of_a_state()
+    {
+        var text = "a" + string.Concat(Enumerable.Repeat("😀ü€", 30_000));
+        byte[] file = [0xFF, 0xFE, .. Encoding.Unicode.GetBytes(text)];
+        using var stream = new Utf8Stream(TextFile.Open(new MemoryStream(file)));
+        using var copy = new MemoryStream();
+
+        stream.CopyTo(copy, bufferSize: 1000);
+
+        Assert.Equal(Encoding.UTF8.GetBytes(text), copy.ToArray());
     }
 
     [Fact]

@@ -33,7 +33,6 @@ public sealed class TomlEditTests
     [InlineData("[t.u]\nb = 1\n", "t.a", "[t.u]\nb = 1\n\n[t]\na = 9\n")]
     [InlineData("b = 1", "t.u.a", "b = 1\n\n[t.u]\na = 9\n")]
     [InlineData("t.b = 1\n", "t.u.a", "t.b = 1\n\n[t.u]\na = 9\n")]
-    [InlineData("\uFEFF[t]\n", "a", "\uFEFFa = 9\n\n[t]\n")]
     public void A_TOML_edit_adds_a_missing_key(string text, string path, string expected)
     {
         Assert.Equal(expected, Edit(text, path, "9"));

@@ -27,24 +27,6 @@ public sealed class TomlStructureTests
         Assert.IsType<TomlString>(
             TomlDocument.Parse("a = \"\"\"\r\na\r\nb\"\"\"").Find("a")).Value);
 
-    [Fact]
-    public void Invalid_UTF_8_in_TOML_is_refused_with_its_position()
-    {
-        byte[][] sequences =
-        [
-            [0xff], [0xc0, 0x80], [0xed, 0xa0, 0x80], [0xc3], [0xf8, 0x88, 0x80, 0x80, 0x80],
-            [0xf4, 0x90, 0x80, 0x80], [0x80],
-        ];
-        foreach (var sequence in sequences)
-        {
-            byte[] bytes = [.. "a = 1\nb = \"é"u8, .. sequence, .. "\""u8];
-
-            var error = Assert.Throws<TomlSyntaxException>(() => TomlDocument.Parse(bytes));
-
-            Assert.Equal((2, 7), error.Position);
-        }
-    }
-
     [Theory]
     [InlineData("a = 1\n  b = x", 2, 7, "x is not a value; text needs quotes: \"x\"")]
     [InlineData("a = 1\r\na = 2", 2, 1, "the key \"a\" is set twice")]
@@ -121,7 +103,11 @@ public sealed class TomlStructureTests
 
             try
             {
-                _ = TomlTypedJson.Write(TomlDocument.Parse(bytes));
+                _ = TomlTypedJson.Write(TomlDocument.Parse(TextFile.Decode(bytes)));
+            }
+            catch (FormatException error)
+            {
+                Assert.Contains("; save the file", error.Message);
             }
             catch (TomlSyntaxException error)
             {

@@ -10,6 +10,9 @@ namespace MesosMock.Tests.Toml;
 /// </summary>
 public sealed class TomlSuiteTests
 {
+    // The mock reads UTF-16 with a byte order mark, as PowerShell writes it.
+    private const string Utf16 = "invalid/encoding/utf16-bom.toml";
+
     // Cases that TOML 1.0 refuses and 1.1 allows.
     private static readonly string[] AllowedSince11 =
     [
@@ -42,7 +45,7 @@ public sealed class TomlSuiteTests
             }
         }
 
-        Assert.Equal(AllowedSince11, wrong.Order(StringComparer.Ordinal));
+        Assert.Equivalent(AllowedSince11.Append(Utf16), wrong, strict: true);
     }
 
     private static byte[] Read(ZipArchiveEntry entry)
@@ -59,12 +62,12 @@ public sealed class TomlSuiteTests
     {
         try
         {
-            var decoded = TomlTypedJson.Write(TomlDocument.Parse(text));
+            var decoded = TomlTypedJson.Write(TomlDocument.Parse(TextFile.Decode(text)));
             using var actual = JsonDocument.Parse(decoded);
             using var wanted = JsonDocument.Parse(expected ?? "null"u8.ToArray());
             return AreEqual(wanted.RootElement, actual.RootElement);
         }
-        catch (TomlSyntaxException)
+        catch (Exception error) when (error is TomlSyntaxException or FormatException)
         {
             return expected is null;
         }

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using MesosMock.Client.Files;
 
 namespace MesosMock.Scenarios.Grading;
 

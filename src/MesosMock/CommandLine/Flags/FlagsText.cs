@@ -34,7 +34,7 @@ internal static partial class FlagsText
     /// <exception cref="FormatException">The text is malformed.</exception>
     public static List<SavedFlag> Read(string text)
     {
-        text = Headers().Replace(text.TrimStart(TextFile.ByteOrderMark), "");
+        text = Headers().Replace(text, "");
         if (text.AsSpan().TrimStart() is ['{', ..])
         {
             return ReadJson(text);
@@ -100,7 +100,8 @@ internal static partial class FlagsText
         {
             return TextFile.Decode(InputFile.Read(file)).Trim();
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (
+            error is IOException or UnauthorizedAccessException or FormatException)
         {
             throw new FormatException(
                 $"{Path.GetFileName(file)} {InputFile.DescribeError(file, error)}",

@@ -110,7 +110,7 @@ internal sealed class AgentStartFlags
         var path = NamedFile.PathOf(value);
         try
         {
-            return TextFile.Decode(InputFile.Read(path)).Trim(TextFile.ByteOrderMark).Trim();
+            return TextFile.Decode(InputFile.Read(path)).Trim();
         }
         catch (Exception error) when (
             error is IOException or UnauthorizedAccessException or FormatException)
