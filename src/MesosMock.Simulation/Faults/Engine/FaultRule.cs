@@ -194,7 +194,7 @@ internal sealed class FaultRule
 
         if (Definition.AffectsReplacements && Target is { Kind: TargetKind.Task })
         {
-            var tasks = Finder.Tasks(Target);
+            var tasks = Simulator.ActionTargets.Tasks(Target);
             Replicas = Replicas.Union(tasks.Select(task => (task.Framework.Id, task.Replica)));
             var others = tasks.Select(task => task.Framework).Distinct()
                 .SelectMany(framework => framework.Tasks.Concat(framework.AwaitedTasks))
@@ -265,9 +265,6 @@ internal sealed class FaultRule
     /// <summary>The names that only the target tasks have. A launch with such a name is hit too,
     /// also while the target still runs, as in a rolling update.</summary>
     public ImmutableHashSet<(FrameworkId Framework, string Name)> Names { get; private set; } = [];
-
-    // A configured rule sees what the master lists, so that a released seed gives the same run.
-    private TargetFinder Finder => IsConfigured ? Simulator.Targets : Simulator.ActionTargets;
 
     public bool Concerns(in FaultSubject subject)
     {
@@ -535,7 +532,7 @@ internal sealed class FaultRule
     {
         if (Fault is ITaskStageFault fault)
         {
-            foreach (var task in Finder.Tasks(Target ?? Selector.All))
+            foreach (var task in Simulator.ActionTargets.Tasks(Target ?? Selector.All))
             {
                 var keepsRunning = task.Stage == TaskStage.Running && task.Kill is null;
                 if (keepsRunning && !_held.Contains(task) && shouldContinue())

@@ -26,6 +26,22 @@ public sealed class FaultRuleTests
     }
 
     [Fact]
+    public void A_configured_rule_hits_a_task_whose_agent_a_new_master_still_awaits()
+    {
+        var story = new TaskStory([]);
+        story.Launch().Advance(TaskStory.UntilRunning);
+        story.Cluster.Act("master failover --gap 1s --agents-back 60s");
+        story.Advance(10);
+        Assert.Empty(story.Cluster.Simulator.Targets.Tasks(Selector.All));
+        var loop = new FaultOptions { Fault = "task.crash-loop" };
+        var options = LiveOptions.Of(story.Cluster.Simulator.Options);
+
+        story.Cluster.Apply(new Command.Reconfigure(options with { Faults = [loop] }));
+
+        Assert.Equal(1, story.Cluster.Simulator.Faults.Rules[0].Fired);
+    }
+
+    [Fact]
     public void Healing_all_fault_rules_removes_the_call_and_event_hooks()
     {
         var (cluster, framework) = Start(Ghost);
