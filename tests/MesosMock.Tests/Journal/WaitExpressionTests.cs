@@ -101,6 +101,7 @@ public sealed class WaitExpressionTests
     [InlineData("event(UPDTE)", "did you mean \"UPDATE\"?")]
     [InlineData("event(UPDATE, tsk=1)", "did you mean \"task\"?")]
     [InlineData("event(UPDATE, state=RUNING)", "did you mean \"RUNNING\"?")]
+    [InlineData("event(UPDATE, reason=RECONCILATION)", "did you mean \"RECONCILIATION\"?")]
     [InlineData("event(UPDATE) also", "\"also\" is not expected")]
     [InlineData("(event(UPDATE)", "is not closed")]
     [InlineData("event(UPDATE", "needs its arguments in parentheses")]

@@ -1,4 +1,3 @@
-// The namespace differs from the folder, because this public type was released in it.
 namespace MesosMock.Simulation.Waits;
 
 /// <summary>

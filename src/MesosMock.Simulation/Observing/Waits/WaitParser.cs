@@ -302,9 +302,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
                     + NearestName.Suggest(written, TaskStates));
             }
 
-            // A scenario's "never" with a misspelt reason would always pass, so it is refused.
-            // Other waits accept any reason, as they did in earlier releases.
-            if (isOfScenario && field == EntryCondition.Reason
+            if (field == EntryCondition.Reason
                 && !Reasons.Any(reason => glob.Matches(reason, ignoreCase: true)))
             {
                 return Fail($"\"{glob}\" is no reason of an update"
