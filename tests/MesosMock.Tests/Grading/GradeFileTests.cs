@@ -58,7 +58,7 @@ public sealed class GradeFileTests : IDisposable
     }
 
     [Fact]
-    public void The_logs_of_release_0_12_are_replaced_also_after_a_run_of_other_checks()
+    public void Stored_logs_without_a_head_are_replaced_also_after_a_run_of_other_checks()
     {
         string[] names = ["baseline.log", "peace.log", "task-lost.log", "notes.log"];
         Array.ForEach(names, name => File.WriteAllText(_folder.PathOf(name), "old"));

@@ -20,12 +20,11 @@ internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
     public string PathOf(string name) => Path.Combine(folder, $"{name}.log");
 
     /// <summary>The files that have the name of a log but are none, one line each.</summary>
-    public IEnumerable<string> FindProblems() => HasLogsWithoutHead()
-        ? []
-        : from path in FindLogs()
-          let refusal = UserFile.FindRefusal(path, OutputKind.FrameworkLog)
-          where refusal is not null
-          select $"{path}: {refusal}";
+    public IEnumerable<string> FindProblems() =>
+        from path in FindLogs().Except(FindLogsWithoutHead())
+        let refusal = UserFile.FindRefusal(path, OutputKind.FrameworkLog)
+        where refusal is not null
+        select $"{path}: {refusal}";
 
     /// <summary>Deletes the log that an earlier run left under a name.</summary>
     /// <returns>A callback that appends to the named log file, on any thread.</returns>
@@ -39,7 +38,7 @@ internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
                 return;
             }
 
-            if (_lengths.Count == 0 && HasLogsWithoutHead())
+            if (_lengths.Count == 0)
             {
                 AddHeads();
             }
@@ -48,8 +47,7 @@ internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
             UserFile.Delete(path, OutputKind.FrameworkLog);
         });
 
-        // Programs find a log by the check id in the JSON report, which keeps the id of earlier
-        // releases.
+        // Programs find a log by the id in the JSON report, which differs for this check.
         return name == CheckIds.Baseline ? Write + Open(CheckIds.ReleasedBaseline) : Write;
 
         void Write(string text) => ChangeFiles(() => Append(path, text));
@@ -71,27 +69,30 @@ internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
             && (names.Contains(name) || BurstName().IsMatch(name)));
     }
 
-    /// <summary>Up to 0.12.0 a log had only the framework's text. The folder of such a run is known
-    /// by its two equal logs of the check <c>baseline</c>.</summary>
-    private bool HasLogsWithoutHead()
+    /// <summary>Finds stored logs that have only the framework's text. They differ from a user's
+    /// files only in that their folder has two equal logs of the check <c>baseline</c>.</summary>
+    private string[] FindLogsWithoutHead()
     {
         var baseline = PathOf(CheckIds.Baseline);
         var copy = PathOf(CheckIds.ReleasedBaseline);
-        return UserFile.Holds(baseline, OutputKind.Any)
+        var isOwnFolder = UserFile.Holds(baseline, OutputKind.Any)
             && UserFile.Holds(copy, OutputKind.Any)
             && !UserFile.Holds(baseline, OutputKind.FrameworkLog)
             && UserFile.Holds(copy, OutputKind.Unchanged(File.ReadAllBytes(baseline)));
+        return isOwnFolder ? [.. FindLogs().Where(LacksHead)] : [];
+
+        static bool LacksHead(string path) =>
+            UserFile.FindRefusal(path, OutputKind.FrameworkLog) is not null;
     }
 
+    /// <summary>Marks all stored logs at once, since this run replaces the two that tell them from
+    /// a user's files.</summary>
     private void AddHeads()
     {
-        foreach (var path in FindLogs())
+        foreach (var path in FindLogsWithoutHead())
         {
-            if (UserFile.FindRefusal(path, OutputKind.FrameworkLog) is not null)
-            {
-                var text = File.ReadAllBytes(path);
-                UserFile.Write(path, OutputKind.Unchanged(text), [.. Head, .. text]);
-            }
+            var text = File.ReadAllBytes(path);
+            UserFile.Write(path, OutputKind.Unchanged(text), [.. Head, .. text]);
         }
     }
 
