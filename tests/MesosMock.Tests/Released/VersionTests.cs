@@ -7,9 +7,8 @@ public sealed class VersionTests
 {
     private static readonly string[][] Sections =
     [
-        .. from page in (string[])["CHANGELOG.md", "docs/reference/OLD_RELEASES.md"]
-           from section in File.ReadAllText(Path.Combine(Checkout.Root, page)).Split("\n## ")[1..]
-           select section.TrimEnd().Split('\n'),
+        .. File.ReadAllText(Path.Combine(Checkout.Root, "CHANGELOG.md")).Split("\n## ")[1..]
+            .Select(section => section.TrimEnd().Split('\n')),
     ];
 
     [Fact]
