@@ -45,8 +45,8 @@ internal static class FaultReader
         var time = fault.For is { } life ? DurationText.Format(life) : null;
         fault = FaultDurations.PassOn(fault, time);
 
-        // A fault that heals too early is refused in an action line, but tolerated in a file, since
-        // released versions accepted it.
+        // A fault that heals too early is refused in an action line, but is only a warning here,
+        // since a stored configuration must open.
         if (FaultDurations.FindEarlyHealing(fault) is { } problem)
         {
             section.Warning(FaultDurations.For, problem);

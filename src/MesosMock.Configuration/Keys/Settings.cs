@@ -95,7 +95,7 @@ internal sealed record ConsoleSettings
     /// <summary>Maximum frames per second; key presses are handled at once.</summary>
     public int FramesPerSecondMax { get; init; } = 10;
 
-    /// <summary>Whether <c>keymap</c> selects the keyboard shortcuts of earlier releases.</summary>
+    /// <summary>Whether <c>keymap</c> is <c>classic</c>.</summary>
     public bool HasClassicKeys { get; init; }
 
     /// <summary>Key bindings: the command or action that each keyboard key runs.</summary>

@@ -360,6 +360,8 @@ internal static class SettingsReader
     private static ConsoleSettings ReadConsole(SectionReader section, SectionReader keys)
     {
         var defaults = new ConsoleSettings();
+        var lines = keys.ReadAll(fallback: "", CommandLine).Select(pair =>
+            KeyValuePair.Create(pair.Key, ConfigurationMigration.MigrateKeyLine(pair.Value)));
         return new()
         {
             Theme = section.Read("theme", defaults.Theme, ThemeName),
@@ -369,7 +371,7 @@ internal static class SettingsReader
                 "keymap",
                 defaults.HasClassicKeys,
                 OptionTypes.Choice(("default", false), ("classic", true))),
-            Keys = keys.ReadAll(fallback: "", CommandLine),
+            Keys = [.. lines],
         };
     }
 }

@@ -12,7 +12,8 @@ internal abstract class TomlValue(TomlSpan span)
 
 internal sealed class TomlString(string value, TomlSpan span) : TomlValue(span)
 {
-    public string Value => value;
+    /// <summary>The text, which the migration of a stored file may replace.</summary>
+    public string Value { get; set; } = value;
 
     public override string TypeName => "a string";
 }

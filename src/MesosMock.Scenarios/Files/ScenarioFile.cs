@@ -23,8 +23,7 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
             return $"\"{name}\" is no name; allowed: letters, digits, _ and -";
         }
 
-        // A scenario file from before the built-in {replicas} may define that variable itself, and
-        // its definition wins.
+        // A file may define {replicas} itself, and its definition wins.
         if (Template.BuiltIn.Contains(name) && name != Template.Replicas)
         {
             return $"{{{name}}} is built in; choose another name";

@@ -83,6 +83,7 @@ internal static class ScenarioReader
     public static LoadedScenario Read(string path, string text, ScenarioOverrides overrides)
     {
         var document = TomlDocument.Read(text);
+        ScenarioMigration.Apply(document.Root);
         var file = new ScenarioFile(path, document);
         file.AddSyntaxErrors();
         ReadVariables(file, document.Root, overrides);
@@ -206,9 +207,9 @@ internal static class ScenarioReader
 
         foreach (var (name, value) in overrides.Variables)
         {
-            if (ScenarioOverrides.FindVariable(name, file.Variables.Keys) is { } variable)
+            if (file.Variables.ContainsKey(name))
             {
-                file.Variables[variable] = overrides.Variables.GetValueOrDefault(variable, value);
+                file.Variables[name] = value;
             }
         }
     }
@@ -367,13 +368,8 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
     public IReadOnlyList<FlagValue> Flags { get; init; } = [];
 
     /// <summary>The variable that <c>--set NAME</c> replaces; null if there is none.</summary>
-    public static string? FindVariable(string name, IEnumerable<string> variables)
-    {
-        // Accept "patience" for the variable "timeout", its name in the files that earlier releases
-        // of grade --show wrote.
-        string[] candidates = name == "patience" ? [name, "timeout"] : [name];
-        return candidates.Intersect(variables).FirstOrDefault();
-    }
+    public static string? FindVariable(string name, IEnumerable<string> variables) =>
+        variables.Contains(name) ? name : null;
 }
 
 /// <summary>The result of reading a scenario file.</summary>

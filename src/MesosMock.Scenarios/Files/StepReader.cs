@@ -521,9 +521,9 @@ internal sealed class StepReader(
         var problem = check(filled);
         var builtIn = file.FindNamesWithoutValue(text.Value)
             .Where(name => !file.Names.Contains(name));
-        if (problem is null && builtIn.FirstOrDefault(Template.IsReplicas) is { } replicas)
+        if (problem is null && builtIn.Any(Template.IsReplicas))
         {
-            problem = LearnAndFindProblem($"{{{replicas}}}");
+            problem = LearnAndFindProblem($"{{{Template.Replicas}}}");
         }
 
         if (problem is not null)

@@ -9,7 +9,10 @@ internal static partial class Template
     public const string Agent = "agent";
     public const string Task = "task";
     public const string Replicas = "replicas";
-    public const string ReleasedReplicas = "level";
+
+    /// <summary>The built-in <see cref="Replicas"/> in a file that defines that name itself. No
+    /// file can define this one.</summary>
+    public const string ShadowedReplicas = "built-in replicas";
 
     /// <summary>Stands for the value of a variable when a text is parsed before the run.</summary>
     public const string SampleValue = "1";
@@ -19,9 +22,9 @@ internal static partial class Template
 
     /// <summary>The built-in variables, whose values a running scenario finds out by
     /// itself.</summary>
-    public static readonly string[] BuiltIn = [Framework, Agent, Task, Replicas, ReleasedReplicas];
+    public static readonly string[] BuiltIn = [Framework, Agent, Task, Replicas, ShadowedReplicas];
 
-    public static bool IsReplicas(string name) => name is Replicas or ReleasedReplicas;
+    public static bool IsReplicas(string name) => name is Replicas or ShadowedReplicas;
 
     public static bool IsName(string text) => Name().IsMatch(text);
 
@@ -34,6 +37,10 @@ internal static partial class Template
         .Where(name => name.Success)
         .Select(name => name.Value)
         .Distinct();
+
+    /// <summary>Gives a variable another name, and leaves all else as it is.</summary>
+    public static string Rename(string text, string name, string newName) => Placeholder().Replace(
+        text, match => match.Groups["name"].Value == name ? $"{{{newName}}}" : match.Value);
 
     /// <summary>Whether substituting the variables adds at most <see cref="FilledLengthMax"/>
     /// characters to the text.</summary>

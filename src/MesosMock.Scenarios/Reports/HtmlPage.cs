@@ -277,7 +277,7 @@ internal static class HtmlPage
 
         if (findings.Count > countMax)
         {
-            html.Add($"<p>{findings.Count - countMax} more findings; --json has all.</p>");
+            html.Add($"<p>{findings.Count - countMax} more findings; --json-file has all.</p>");
         }
     }
 

@@ -74,7 +74,7 @@ internal static class TerminalLines
 
         if (counted.Length > FindingsMax)
         {
-            lines.Add($"lint     {counted.Length - FindingsMax} more; --json has all");
+            lines.Add($"lint     {counted.Length - FindingsMax} more; --json-file has all");
         }
 
         return lines;

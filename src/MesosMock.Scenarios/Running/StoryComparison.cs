@@ -135,7 +135,7 @@ internal static class StoryComparison
             return null;
         }
 
-        // Version 0.8.0 wrote "of_one_work = 3" for any number from 3 on.
+        // A stored export may have "of_one_work = 3" for any number from 3 on.
         var told = story.Told.Values.Max(CountLosses);
         var counted = story.Failed.OfOneWork;
         var mayBeMore = counted == FailureCounts.OfOneWorkMax && told != counted;
@@ -151,8 +151,8 @@ internal static class StoryComparison
             return part with { IsPart = true };
         }
 
-        // Exports of 0.8.0 have "together = 1" with a placement where an earlier step has failed
-        // the pair's first task.
+        // A stored export may have "together = 1" with a placement where an earlier step has
+        // failed the pair's first task.
         var hasPair = step.Together is { IsAnyShared: true } ? hit.HasPair : counts.OnOneAgent > 1;
         if (step.Placement is { } placement && !hasPair)
         {
@@ -175,8 +175,8 @@ internal static class StoryComparison
             : null;
     }
 
-    /// <summary>Exports of 0.8.0 have two steps with <c>together = 1</c> for overlapping failures
-    /// on two agents. Each step may get its task, but both on the same agent.</summary>
+    /// <summary>A stored export may have two steps with <c>together = 1</c> for overlapping
+    /// failures on two agents. Each step may get its task, but both on the same agent.</summary>
     private static StoryMatch? FindLackOfAgents(
         Scenario story, IReadOnlyList<StepHit> hits, FailureCounts counts)
     {

@@ -12,9 +12,11 @@ internal sealed class ClusterFlags
     private readonly Option<string?> _runFor = TextOptions.Create(
         RunTimes.Flag, "D", "Let tasks finish after this time, unless a rule gives them another.");
 
-    // The original mesosmock spells this option -config, with one dash.
-    public Option<string?> Config { get; } =
-        TextOptions.Create("--config", "FILE", "Configuration file (TOML).", "-config", "-c");
+    public Option<string?> Config { get; } = TextOptions.Create(
+        "--config",
+        "FILE",
+        "Configuration file (TOML). The original Mesosmock's -config does the same.",
+        aliases: ["-config", "-c"]);
 
     public Option<bool> LikeMesos { get; } = new("--like-mesos")
     {

@@ -6,11 +6,8 @@ namespace MesosMock.CommandLine;
 /// <param name="tested">What gets the verdicts, such as <c>check</c>.</param>
 internal sealed class FailOnOption(string tested)
 {
-    private static readonly TextType<Verdict> Type = TextTypes.Choice(
-        ("error", Verdict.Fail),
-        ("warning", Verdict.Weak),
-        ("fail", Verdict.Fail),
-        ("weak", Verdict.Weak));
+    private static readonly TextType<Verdict> Type =
+        TextTypes.Choice(("error", Verdict.Fail), ("warning", Verdict.Weak));
 
     public Option<string?> Option { get; } = TextOptions.Create(
         "--fail-on",

@@ -20,13 +20,11 @@ internal sealed class GradeOptions(string name, CommandContext context)
         "--kind", "KIND", "Kind of framework: service, queue, batch or idle. Default: detected.");
 
     private readonly Option<string?> _replicas = TextOptions.Create(
-        "--replicas", "N", "How many tasks a service keeps running. Default: detected.",
-        aliases: "--level");
+        "--replicas", "N", "How many tasks a service keeps running. Default: detected.");
 
     private readonly Option<string?> _timeout = TextOptions.Create(
         "--timeout", "D", "Time limit for a recovery. After a quarter of it the verdict is weak. "
-            + "Default 2m.",
-        aliases: "--patience");
+            + "Default 2m.");
 
     private readonly Option<string?> _framework = TextOptions.Create(
         "--framework", "NAME", "The framework to judge if several subscribe. Default: the first.");

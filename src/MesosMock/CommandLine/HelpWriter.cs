@@ -157,8 +157,8 @@ internal sealed class HelpWriter(HelpAction usual) : SynchronousCommandLineActio
         return lines;
     }
 
-    /// <summary>The help shows an option's aliases of one letter. The others exist for scripts
-    /// written for earlier releases.</summary>
+    /// <summary>An option's name with its aliases of one letter. The flags of the original
+    /// Mesosmock stand in the description.</summary>
     private static string NameOf(Option option)
     {
         var letters = option.Aliases.Where(alias => alias is ['-', >= 'a' and <= 'z']);

@@ -43,7 +43,7 @@ internal static class PrintedOptions
         (OptionUse.Variables, ["--task-env"]),
         (OptionUse.ZooKeeper, ["--zk"]),
         (OptionUse.InFile, ["--config", "--scenario", "--set", "--from-state", "--flags-from"]),
-        (OptionUse.InFile, ["--like-mesos", "--realistic", "--keep-tasks-running", "--run-for"]),
+        (OptionUse.InFile, ["--like-mesos", "--run-for"]),
         (OptionUse.InFile, ["--agents", "--seed", "--speed", "--production", "--bug"]),
         (OptionUse.InFile, ["--large"]),
         (OptionUse.InFile, ["--kind", "--replicas", "--timeout", "--profile", "--only", "--skip"]),

@@ -9,7 +9,7 @@ internal sealed class ReportOptions
     private readonly Report[] _reports =
     [
         new(
-            TextOptions.Create("--json-file", "FILE", "Write a report as JSON.", aliases: "--json"),
+            FileOption("--json-file", "Write a report as JSON."),
             OutputKind.JsonReport,
             (reports, stream) => reports.WriteJson(stream)),
         new(

@@ -18,10 +18,6 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         Description = "Do not open the console; log to standard error.",
     };
 
-    // Two hidden options that --like-mesos includes, kept for scripts written for earlier releases.
-    private readonly Option<bool> _keepsTasks = new("--keep-tasks-running") { Hidden = true };
-    private readonly Option<bool> _realistic = new("--realistic") { Hidden = true };
-
     private readonly Option<string?> _record = TextOptions.Create(
         "--record", "FILE", "Write every command of the run to a file, as JSON lines.");
 
@@ -61,7 +57,10 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     [
         new KeyOption(
             TextOptions.Create(
-                "--log-level", "LEVEL", "panic, fatal, error, warn, info, debug or trace.",
+                "--log-level",
+                "LEVEL",
+                "panic, fatal, error, warn, info, debug or trace. The original Mesosmock's "
+                    + "-logLevel does the same.",
                 aliases: ["-logLevel", "--logLevel"]),
             Key: "log.level",
             IsNumber: false),
@@ -117,7 +116,6 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         _state.AddTo(command);
         _masterFlags.AddTo(command);
         command.AddOptions(_overrides.Select(flag => flag.Option));
-        command.AddOptions(_realistic, _keepsTasks);
         _realTasks.AddTo(command);
         command.AddOptions(_headless, _portFile, _json, _exitWith, _failOn, _record, _html);
         _console.AddTo(command);
@@ -208,11 +206,6 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             }
         }
 
-        if (result.GetValue(_realistic))
-        {
-            flags.Add(new FlagValue("realistic", _realistic.Name, "true", IsNumber: false));
-        }
-
         // The Docker image sets this variable, since arguments of "docker run" would replace --ip.
         var ip = Environment.GetEnvironmentVariable(IpVariable)?.Trim();
         if (!string.IsNullOrEmpty(ip) && !flags.Exists(flag => flag.Key == IpKey))
@@ -265,15 +258,8 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     /// <summary>Adds the options that have no key in a configuration file.</summary>
     private Settings Complete(Settings settings, ParseResult result)
     {
-        var cluster = result.GetValue(_keepsTasks)
-            ? settings.Cluster.KeepingTasksRunning()
-            : settings.Cluster;
         var file = result.GetValue(_cluster.Config);
-        var server = settings.Server with
-        {
-            RecordFile = result.GetValue(_record),
-            Cluster = cluster,
-        };
+        var server = settings.Server with { RecordFile = result.GetValue(_record) };
         settings = settings with
         {
             IsHeadless = result.GetValue(_headless) || result.GetValue(_json),

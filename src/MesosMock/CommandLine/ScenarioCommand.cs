@@ -246,9 +246,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var loaded = paths.Select(path => ScenarioReader.Load(path, overrides)).ToArray();
         string[] known = [.. loaded.SelectMany(file => file.Variables)];
         problems.AddRange(loaded.SelectMany(file => file.Problems));
-        var unknownNames =
-            values.Keys.Where(name => ScenarioOverrides.FindVariable(name, known) is null);
-        foreach (var unknown in unknownNames)
+        foreach (var unknown in values.Keys.Except(known))
         {
             var suggestion = NearestName.Suggest(unknown, known);
             problems.Add($"{_set.Name}: no file has a variable \"{unknown}\"{suggestion}");
@@ -326,7 +324,7 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         foreach (var pair in line.GetValue(_set) ?? [])
         {
             var variable = pair.Split('=')[0];
-            if (ScenarioOverrides.FindVariable(variable, scenario.Variables.Keys) is not null)
+            if (scenario.Variables.ContainsKey(variable))
             {
                 words.AddRange([_set.Name, pair]);
             }

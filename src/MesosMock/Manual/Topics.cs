@@ -7,15 +7,6 @@ internal static class Topics
 {
     private const string Folder = "manual/";
 
-    /// <summary>Topics of released versions whose pages were renamed or merged.</summary>
-    private static readonly Dictionary<string, string> Aliases = new(StringComparer.Ordinal)
-    {
-        ["coverage"] = "checks",
-        ["readers"] = "clients",
-        ["walkthrough"] = "clients",
-        ["web-page"] = "console",
-    };
-
     /// <summary>The pages under each heading of docs/README.md, in reading order.</summary>
     public static ILookup<string, string> Groups { get; } = ReadGroups();
 
@@ -31,12 +22,11 @@ internal static class Topics
         Path.GetFileName(text).ToLowerInvariant().Replace(".md", "", StringComparison.Ordinal)
             .Replace('_', '-').Replace(' ', '-');
 
-    /// <summary>Reads a page of the manual by its name or an alias.</summary>
+    /// <summary>Reads a page of the manual.</summary>
     /// <returns>Its Markdown; null if there is no such topic.</returns>
     public static string? Read(string name)
     {
-        var page = Aliases.GetValueOrDefault(name, name);
-        var found = Resources.FirstOrDefault(resource => NameOf(resource) == page);
+        var found = Resources.FirstOrDefault(resource => NameOf(resource) == name);
         return found is null ? null : Encoding.UTF8.GetString(EmbeddedFiles.Read(found));
     }
 

@@ -27,7 +27,7 @@ public sealed class ScenarioCheckTests : IDisposable
     [InlineData("wait = 'process(EXITED)'", "--seed=1", "needs the framework's command")]
     [InlineData("do = 'panic'", "python3", "put -- before your framework's command")]
     [InlineData("do = 'panic'", "--set=a=1", "no file has a variable \"a\"")]
-    [InlineData("do = 'panic'", "--json=a.toml", "a.toml: the file is not a JSON report")]
+    [InlineData("do = 'panic'", "--json-file=a.toml", "a.toml: the file is not a JSON report")]
     public async Task An_invalid_scenario_exits_with_2_before_anything_starts(
         string step, string option, string expected)
     {

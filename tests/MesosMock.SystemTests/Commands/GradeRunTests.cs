@@ -30,7 +30,8 @@ public sealed class GradeRunTests : IDisposable
         ];
 
         var runs = await Task.WhenAll(
-            RunAsync(["--json=a.json", "--junit=a.xml", "--html=a.html", "--github", .. check]),
+            RunAsync(
+                ["--json-file=a.json", "--junit=a.xml", "--html=a.html", "--github", .. check]),
             RunAsync(["--baseline", "known.toml", "--output", "other", .. check]));
 
         var (exitCode, output, errors) = runs[0];
@@ -104,7 +105,7 @@ public sealed class GradeRunTests : IDisposable
     public async Task The_grade_command_still_writes_its_reports_when_it_gets_SIGTERM()
     {
         var (exitCode, output, _) = await RunAsync(
-            "--junit", "a.xml", "--json", "a.json", "--", "sh", "-c",
+            "--junit", "a.xml", "--json-file", "a.json", "--", "sh", "-c",
             "kill -TERM $PPID; exec sleep 600");
 
         Assert.True(exitCode == 130, output);

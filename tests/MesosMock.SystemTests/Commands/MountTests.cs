@@ -77,9 +77,10 @@ public sealed class MountTests : IDisposable
             "disk":{"persistence":{"id":"v"},"volume":{"container_path":"data","mode":"RW"}}}
             """;
         const string Cpus = """{"name":"cpus","type":"SCALAR","scalar":{"value":1}}""";
-        using var file = new TemporaryFile("""agents = [{ resources = "cpus:1;disk(db):8" }]""");
+        using var file = new TemporaryFile(
+            "realistic = true\nagents = [{ resources = 'cpus:1;disk(db):8' }]");
         await using var mock = await MockProcess.StartUnderAsync(
-            Wrapper, "--run-tasks", "--realistic", "--config", file.Path);
+            Wrapper, "--run-tasks", "--config", file.Path);
         await using var scheduler = new RealScheduler(
             await Subscriber.SubscribeAsync(mock.Port, """{"user":"u","name":"n","role":"db"}"""),
             mock.Control);

@@ -62,7 +62,7 @@ public sealed class ScenarioTests : IDisposable
         // The framework leaves an orphaned process, which the mock cannot find through the process
         // tree.
         var (exitCode, output, _) = await RunAsync(
-            "run", "a.toml", "--json", "a.json", "--junit", "a.xml", "--", "sh", "-c",
+            "run", "a.toml", "--json-file", "a.json", "--junit", "a.xml", "--", "sh", "-c",
             "(sleep 600 & echo $! > pids); echo $$ >> pids; exec python3 framework.py");
 
         Assert.True(exitCode == 0, output);
@@ -175,7 +175,7 @@ public sealed class ScenarioTests : IDisposable
         Write("a.toml", Recovery);
 
         var (exitCode, output, _) = await RunAsync(
-            "run", "a.toml", "--json", "a.json", "--", "sh", "-c",
+            "run", "a.toml", "--json-file", "a.json", "--", "sh", "-c",
             "echo $$ > pids; kill -TERM $PPID; exec sleep 600");
 
         Assert.True(exitCode == 130, output);
@@ -195,7 +195,7 @@ public sealed class ScenarioTests : IDisposable
             [
                 "-c", "(env --default-signal=HUP \"$@\" 3>&1) | cat; echo ended", "sh",
                 MockProgram.Path, "scenario", "run", "a.toml", "--work", "kill -HUP $PPID",
-                "--json", "a.json", "--", "sh", "-c", "sleep 3600 & exec python3 framework.py",
+                "--json-file", "a.json", "--", "sh", "-c", "sleep 3600 & exec python3 framework.py",
             ])
         {
             WorkingDirectory = _folder.Path,

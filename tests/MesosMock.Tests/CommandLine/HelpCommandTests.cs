@@ -41,34 +41,18 @@ public sealed class HelpCommandTests
             list.Output);
     }
 
-    [Theory]
-    [InlineData("readers", "clients")]
-    [InlineData("docs/READERS.md", "clients")]
-    [InlineData("walkthrough", "clients")]
-    [InlineData("coverage", "checks")]
-    [InlineData("web-page", "console")]
-    [InlineData("web page", "console")]
-    public async Task An_obsolete_help_topic_shows_the_manual_page_that_replaced_it(
-        string old, string current)
-    {
-        var answer = await InvokeAsync($"help {old}");
-
-        Assert.Equal((0, ""), (answer.Code, answer.Error));
-        Assert.StartsWith(Topics.TitleOf(current) + "\n===", answer.Output);
-    }
-
     [Fact]
-    public void Every_help_topic_of_an_earlier_release_still_has_a_manual_page()
+    public void Every_documented_help_topic_has_a_manual_page()
     {
-        const string Released = "architecture changelog command-line concepts configuration "
+        const string Documented = "architecture changelog command-line concepts configuration "
             + "console containers control faults fidelity grade install limits lint performance "
-            + "production readers readme samples scenarios testing walkthrough web-page "
-            + "writing-a-fault actions bindings checks client-results clients control-api coverage "
+            + "production readme samples scenarios testing "
+            + "writing-a-fault actions bindings checks client-results clients control-api "
             + "dotnet explore failures keys measuring real-task-reference real-tasks "
             + "scenario-files selectors stand-ins troubleshooting tutorial verdicts "
             + "healthy jobs platforms releases tiers";
 
-        Assert.All(Released.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
+        Assert.All(Documented.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
     }
 
     [SampledTheory(2)]

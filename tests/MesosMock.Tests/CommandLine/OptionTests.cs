@@ -4,12 +4,36 @@ namespace MesosMock.Tests.CommandLine;
 public sealed class OptionTests
 {
     [Fact]
-    public async Task Help_shows_the_commands_first_and_hides_older_spellings_of_flags()
+    public async Task Help_shows_the_commands_first_and_names_the_flags_of_the_original()
     {
         var help = (await CommandLineHarness.InvokeAsync(["--help"])).Output;
 
         Assert.Matches("(?s)Commands:.*The cluster:.*--like-mesos.*-c, --config FILE", help);
-        Assert.DoesNotMatch("--realistic|--keep-tasks|--no-guard|-logLevel| -config", help);
+        Assert.Matches(@"(?s)Mesosmock's\s+-config\b.*Mesosmock's\s+-logLevel\b", help);
+        Assert.DoesNotContain("--no-guard", help);
+    }
+
+    [Theory]
+    [InlineData("--realistic", "unknown option \"--realistic\"")]
+    [InlineData("demo --keep-tasks-running", "unknown option \"--keep-tasks-running\"")]
+    [InlineData("grade --patience 40s -- true", "unknown option \"--patience\"")]
+    [InlineData("explore --level=3 -- true", "unknown option \"--level\"")]
+    [InlineData("grade --json a.json -- true", "did you mean \"--json-file\"?")]
+    [InlineData("scenario run FILE --json a.json -- true", "did you mean \"--json-file\"?")]
+    [InlineData("scenario run --json=a.json FILE", "did you mean \"--json-file\"?")]
+    [InlineData("scenario run FILE --set patience=5s", "no file has a variable \"patience\"")]
+    [InlineData("scenario run FILE --fail-on fail -- true", "warning")]
+    [InlineData("grade --fail-on weak -- true", "warning")]
+    public async Task A_name_that_is_no_option_or_value_is_never_taken_for_another(
+        string line, string expected)
+    {
+        using var file = new TemporaryFile("variables.timeout = '9s'\nstep = [{ do = 'heal' }]");
+
+        var answer = await CommandLineHarness.InvokeAsync(
+            [.. line.Split(' ').Select(word => word == "FILE" ? file.Path : word)]);
+
+        Assert.Equal((2, ""), (answer.Code, answer.Output));
+        Assert.Contains(expected, Assert.Single(answer.Error.TrimEnd().Split('\n')));
     }
 
     [Theory]

@@ -22,7 +22,7 @@ public sealed class SavedInputTests : IDisposable
         await CommandLineHarness.InvokeAsync(
             [
                 "grade", "-c", "-", "--only", "baseline", "--output", _folder.Path,
-                "--json", report, "--", "sh", "-c", "exit 1",
+                "--json-file", report, "--", "sh", "-c", "exit 1",
             ],
             Configuration);
 

@@ -8,7 +8,6 @@ public sealed class LikeMesosTests
     [Theory]
     [InlineData("", "--like-mesos")]
     [InlineData("like_mesos = true", "--headless")]
-    [InlineData("", "--realistic")]
     [InlineData("realistic = true\n[[agents]]\ncount = 2", "--headless")]
     public async Task The_like_mesos_setting_changes_all_defaults_that_differ_from_Mesos(
         string text, string flag)
@@ -86,7 +85,7 @@ public sealed class LikeMesosTests
 
     [Theory]
     [InlineData("run", "resources never run out and all tasks finish by themselves")]
-    [InlineData("--keep-tasks-running", "resources never run out")]
+    [InlineData("--run-for=never", "resources never run out")]
     [InlineData("--like-mesos", null)]
     [InlineData("demo", null)]
     public async Task The_startup_message_lists_the_differences_from_Mesos(

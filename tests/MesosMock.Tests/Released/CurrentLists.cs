@@ -21,8 +21,6 @@ internal static class CurrentLists
     // The flags of the original Mesosmock.
     private static readonly string[] OriginalFlags = ["-config", "-logLevel"];
 
-    private static readonly string[] OlderFlags = ["--keep-tasks-running", "--realistic"];
-
     public static IReadOnlyList<string> Names { get; } =
         [ActionLines, Checks, FaultParameters, Flags, Keys, LintRules, ReportFields, Settings];
 
@@ -67,15 +65,13 @@ internal static class CurrentLists
         return ListFlags("mesosmock", root, [.. root.Options.Where(option => option.Recursive)]);
     }
 
-    /// <summary>The flags, arguments and commands by their current names.</summary>
+    /// <summary>The flags, arguments and commands.</summary>
     private static IEnumerable<string> ListFlags(
         string path, System.CommandLine.Command command, Option[] inherited)
     {
         string[] words =
         [
-            .. command.Options.Union(inherited)
-                .Where(option => !OlderFlags.Contains(option.Name))
-                .SelectMany(SpellingsOf),
+            .. command.Options.Union(inherited).SelectMany(SpellingsOf),
             .. ArgumentsOf(command),
             .. command.Subcommands.Select(child => child.Name),
             .. command.Subcommands.Select(

@@ -70,14 +70,6 @@ public sealed class ReleasedConsoleTests
         }
     }
 
-    [Fact]
-    public void The_first_console_pane_can_still_be_opened_by_its_old_name_overview()
-    {
-        Assert.Null(KeyLines.FindProblem("overview"));
-        Assert.Equal('1', new Console.DrivenConsole().Press("4", ":").Type("pane overview")
-            .Press("Enter").App.Pane.Number);
-    }
-
     internal static IEnumerable<string> ListCurrentKeys()
     {
         var app = new ConsoleApp(PaneTable.Create, TimeProvider.System);

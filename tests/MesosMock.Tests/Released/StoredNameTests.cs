@@ -1,4 +1,5 @@
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.ScenarioFiles;
 
 namespace MesosMock.Tests.Released;
 
@@ -54,12 +55,76 @@ public sealed class StoredNameTests
     {
         var text = $$"""
             {{variables}}
-            step = [{ do = 'panic' }, { expect = 'count(task(*)) == {{{name}}}' }]
+            step = [{ do = 'heal' }, { expect = 'count(task(*)) == {{{name}}}' }]
             """;
 
         var problems = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Problems;
 
         Assert.Equal(isBuiltIn ? 1 : 0, problems.Count);
         Assert.All(problems, problem => Assert.Contains("before the first do", problem));
+    }
+
+    /// <summary>Two tasks run, so the built-in variable is 2, and the file's own is 5.</summary>
+    [Theory]
+    [InlineData("", "== {level}")]
+    [InlineData("", "== {level} and count(task(*)) == {replicas}")]
+    [InlineData("variables.replicas = 5", "== {level} and count(task(*)) < {replicas}")]
+    [InlineData("variables.level = 5", "== {replicas} and count(task(*)) < {level}")]
+    public void In_a_stored_scenario_level_is_the_number_of_replicas(string keys, string condition)
+    {
+        var stage = new TestHost(
+            $$"""
+            { wait = "steady" },
+            { repeat = 1, step = [{ expect = "count(task(*)) {{condition}}" }] },
+            """,
+            keys);
+        stage.World.Launch("a.1", "a");
+        stage.World.Launch("b.1", "b", agent: 1);
+
+        Assert.Matches("^(pass ?)+: 0$", stage.Finish());
+    }
+
+    [Theory]
+    [InlineData("", "{replicas} {{level}} ${level}")]
+    [InlineData("{ let = { level = 'count(agent(*))' } },", "{level} {{level}} ${level}")]
+    [InlineData("{ wait = 'steady', id = 'level' },", "{level} {{level}} ${level}")]
+    public void Only_the_built_in_level_of_a_stored_scenario_is_migrated(
+        string firstStep, string expected)
+    {
+        const string Step = "{ expect = 'steady', because = '{level} {{level}} ${level}' }";
+        using var file = new TemporaryFile($"step = [{firstStep} {Step}]");
+
+        var loaded = ScenarioReader.Load(file.Path, ScenarioOverrides.None);
+
+        Assert.Empty(loaded.Problems);
+        Assert.Equal(expected, loaded.Scenario!.Steps[^1].Because);
+    }
+
+    [Fact]
+    public void A_stored_scenario_keeps_its_own_variable_patience()
+    {
+        using var file = new TemporaryFile(
+            "variables.patience = '2m'\nstep = [{ expect = 'steady', within = '{patience}' }]");
+        var overrides = new Dictionary<string, string> { ["patience"] = "5s" };
+
+        var loaded = ScenarioReader.Load(file.Path, new(overrides, Seed: null));
+
+        Assert.Equal(TimeSpan.FromSeconds(5), loaded.Scenario!.Steps[0].Within);
+    }
+
+    [Theory]
+    [InlineData("overview", "board")]
+    [InlineData("pane Overview", "pane board")]
+    [InlineData("overview /overview", "board /overview")]
+    [InlineData("tasks /overview", "tasks /overview")]
+    [InlineData("scenario overview", "scenario overview")]
+    public void In_stored_keys_the_pane_overview_is_the_board(string stored, string expected)
+    {
+        using var file = new TemporaryFile($"[keys]\nF2 = '{stored}'\n");
+
+        var loaded = KeyLines.Check(ConfigurationLoader.Load(file.Path, []));
+
+        Assert.Empty(loaded.Warnings);
+        Assert.Equal(expected, Assert.Single(loaded.Settings!.Console.Keys).Value);
     }
 }

@@ -7,7 +7,7 @@ public sealed class InterpreterTests
     private const string Recovery = """
         { wait = "steady" },
         { do = "tasks force task({task}) FAILED" },
-        { expect = "steady", within = "20s", late = "60s", because = "{level} are to run" },
+        { expect = "steady", within = "20s", late = "60s", because = "{replicas} are to run" },
         """;
 
     [Theory]

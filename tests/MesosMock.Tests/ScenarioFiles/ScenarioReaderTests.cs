@@ -52,7 +52,7 @@ public sealed class ScenarioReaderTests
     [InlineData("{ do = 'panic', every = '0s' }", "every must be above 0s")]
     [InlineData("{ do = 'panic', within = '2s' }", "within needs a when")]
     [InlineData("{ do = 'panic', after = 5 }", "needs a unit")]
-    [InlineData("{ do = 'panic', after = '{level}s' }", "only known during the run")]
+    [InlineData("{ do = 'panic', after = '{replicas}s' }", "only known during the run")]
     [InlineData("{ do = 'panic', id = 'agent' }", "is built in")]
     [InlineData("{ do = 'panic' }, { expect = 'steady' }", "before the first do")]
     [InlineData("{ wait = 'steady', late = '60s' }", "late does not go with wait")]

@@ -33,14 +33,14 @@ internal sealed record KeyBinding(
     public bool IsRefusal { get; init; }
 
     /// <summary>
-    /// Whether <c>[keys]</c> can give the binding only keys that are unused in this pane. Released
+    /// Whether <c>[keys]</c> can give the binding only keys that are unused in this pane. Stored
     /// files rely on that: <c>d = "key kill"</c> was meant for the board, and must not kill in a
     /// list.
     /// </summary>
     public bool TakesOnlyFreeKeys { get; init; }
 
     /// <summary>Whether the binding's key still counts as unused for
-    /// <see cref="TakesOnlyFreeKeys"/>, because a release has left it free.</summary>
+    /// <see cref="TakesOnlyFreeKeys"/>, since stored files take it to be free.</summary>
     public bool LeavesKeyFree { get; init; }
 
     public static KeyBinding InMenu(
