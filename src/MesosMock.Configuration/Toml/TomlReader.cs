@@ -382,10 +382,10 @@ internal sealed class TomlReader(string text)
         return _lineStart;
     }
 
-    private int StartOf(SyntaxNode node) => node.Span.Start.Offset;
+    private static int StartOf(SyntaxNode node) => node.Span.Start.Offset;
 
     /// <summary>Tomlyn's spans end at the last character, ours after it.</summary>
-    private int EndOf(SyntaxNode node) => node.Span.End.Offset + 1;
+    private static int EndOf(SyntaxNode node) => node.Span.End.Offset + 1;
 
     private TomlTable? Refuse(TomlEntry entry, TomlSpan place)
     {
