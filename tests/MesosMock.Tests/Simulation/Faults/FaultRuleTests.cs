@@ -38,7 +38,8 @@ public sealed class FaultRuleTests
 
         story.Cluster.Apply(new Command.Reconfigure(options with { Faults = [loop] }));
 
-        Assert.Equal(1, story.Cluster.Simulator.Faults.Rules[0].Fired);
+        var rules = story.Cluster.Simulator.Faults.Rules;
+        Assert.Equal(1, rules.Single(rule => rule.IsConfigured).Fired);
     }
 
     [Fact]
