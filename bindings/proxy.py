@@ -1,10 +1,10 @@
-"""proxy.py PID URL [--late] [--pass] [--cut] [ROUTE STATUS BODY]...: a proxy for cases.json.
+"""proxy.py PID URL [--late] [--pass] [--cut] [--as=MOCK] [ROUTE STATUS BODY]...: for cases.json.
 
 It prints its address, and serves the mock at URL below /b until the process PID ends. Each triple
 replaces one answer of a route; the status 0 closes the connection. With --late, the port refuses
 connections for a second. With --pass, the mock still gets a request whose answer is replaced. As
 nginx does, the proxy answers 502 if the mock refuses the connection. With --cut, a replaced answer
-lacks its last byte.
+lacks its last byte. --as gives the answers the headers of another mock: see headers_of.
 """
 
 import http.client
@@ -20,8 +20,20 @@ pid, url, *words = sys.argv[1:]
 is_late = "--late" in words
 passes_all = "--pass" in words
 cuts = "--cut" in words
-words = [word for word in words if word not in ("--late", "--pass", "--cut")]
+other = next((word.removeprefix("--as=") for word in words if word.startswith("--as=")), None)
+words = [word for word in words if not word.startswith("--")]
 replacements = list(zip(words[::3], words[1::3], words[2::3]))
+
+
+def headers_of(route: str, headers: list[tuple[str, str]]) -> list[tuple[str, str]]:
+    if other is None:
+        return headers
+    if other == "foreign":
+        return []
+    rest = [pair for pair in headers if pair[0] != "MesosMock-Version"]
+    if other == "unnamed" or (other == "0.12.0" and route != "console"):
+        return rest
+    return [*rest, ("MesosMock-Version", other)]
 
 
 class Handler(BaseHTTPRequestHandler):
@@ -53,7 +65,8 @@ class Handler(BaseHTTPRequestHandler):
         except ConnectionError:
             return 502, [], b"<h1>Bad Gateway"
         headers = [pair for pair in response.getheaders() if pair[0].startswith("MesosMock-")]
-        return response.status, headers, response.read()
+        route = self.path.rpartition("/")[2]
+        return response.status, headers_of(route, headers), response.read()
 
     def answer(
         self, status: int, headers: list[tuple[str, str]], body: bytes, is_cut: bool = False

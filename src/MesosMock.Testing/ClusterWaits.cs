@@ -5,7 +5,6 @@ using System.Text.Json;
 using System.Text.Json.Serialization;
 using MesosMock.Client.Files;
 using MesosMock.Server.Control;
-using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Testing;
 
@@ -13,12 +12,6 @@ namespace MesosMock.Testing;
 internal sealed class ClusterWaits(ControlClient control, Uri url)
 {
     private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromSeconds(5);
-
-    // Extra time for a wait, because the mock notices only at its next poll that the framework has
-    // stayed steady for the calm time.
-    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
-
-    private bool _hasBeenSteady;
 
     /// <summary>Default timeout of a wait, in real time.</summary>
     public required TimeSpan DefaultTimeout { get; init; }
@@ -75,9 +68,9 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
             return report.Sequence.Value;
         }
 
-        var unmet = UnmetOf(report, expression);
-        var time = report.IsFinal
-            ? report.NotMet ?? $"because {FailureText.CannotRecover}"
+        var unmet = UnmetOf(report);
+        var time = report is { IsFinal: true, NotMet: { } reason }
+            ? reason
             : $"within {timeout.TotalSeconds:0.###} s";
         var failed = new FailedExpectation(time, expression, unmet, after)
         {
@@ -100,7 +93,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
         {
             var unmet = report.IsMet
                 ? [new Unmet($"it held at journal entry {report.Sequence}")]
-                : UnmetOf(report, expression);
+                : UnmetOf(report);
             var failed = new FailedExpectation(
                 $"within {during.TotalSeconds:0.###} s", $"never {expression}", unmet, after);
             throw await CreateFailureAsync(failed, test, cancellationToken).ConfigureAwait(false);
@@ -110,17 +103,12 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     }
 
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
-    public async Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
+    public Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
     {
         // As with the other options, the timeout overrides the configuration file only if it
         // differs from its default.
         TimeSpan? changed = DefaultTimeout == MockCluster.DefaultTimeout ? null : DefaultTimeout;
-        var isJudged = await JudgeAsync(action: null, within ?? changed, cancellationToken)
-            .ConfigureAwait(false);
-        if (!isJudged)
-        {
-            await IsSteadyOnOlderMockAsync(within, cancellationToken).ConfigureAwait(false);
-        }
+        return JudgeAsync(action: null, within ?? changed, cancellationToken);
     }
 
     /// <exception cref="ExpectationException">The framework has not recovered, or the action hit no
@@ -130,11 +118,7 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     {
         // Rejects a null action: the mock would inject no failure, and the test would wrongly pass.
         ArgumentNullException.ThrowIfNull(action);
-        var isJudged = await JudgeAsync(action, within, cancellationToken).ConfigureAwait(false);
-        if (!isJudged)
-        {
-            await RecoversOnOlderMockAsync(action, within, cancellationToken).ConfigureAwait(false);
-        }
+        await JudgeAsync(action, within, cancellationToken).ConfigureAwait(false);
     }
 
     /// <exception cref="ExpectationException">The linter has a finding.</exception>
@@ -181,38 +165,27 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
         }
     }
 
-    private static Unmet[] UnmetOf(WaitReport report, string expression)
+    private static Unmet[] UnmetOf(WaitReport report)
     {
-        if (report.Unmet is null)
-        {
-            return [.. report.Nearest.Select(text => OlderMockText.ReadUnmet(expression, text))];
-        }
-
-        return [.. report.Nearest.Zip(report.Unmet, Combine)];
+        return [.. report.Nearest.Zip(report.Unmet ?? [], Combine)];
 
         static Unmet Combine(string text, UnmetCondition parts) =>
             new(text) { Seen = parts.Seen, Nearest = parts.Nearest };
     }
 
-    /// <returns>False if the mock is older than 0.5.0, and gives no verdict.</returns>
     /// <exception cref="ExpectationException">The verdict is not a pass.</exception>
-    private async Task<bool> JudgeAsync(
+    private async Task JudgeAsync(
         string? action, TimeSpan? timeout, CancellationToken cancellationToken)
     {
         var test = TestRun.FindName();
         var report = await AskAsync(
             token => control.JudgeRecoveryAsync(action, timeout, Start, token), cancellationToken)
             .ConfigureAwait(false);
-        if (report is null)
-        {
-            return false;
-        }
-
         if (!report.IsMet)
         {
-            var expected = report.Expected ?? "steady";
+            // Each answer that is no pass has both texts.
             var failed = new FailedExpectation(
-                report.NotMet ?? "in time", expected, UnmetOf(report, expected), After: null)
+                report.NotMet!, report.Expected!, UnmetOf(report), After: null)
             {
                 NoOffers = report.NoOffers ?? [],
                 Notes = report.Notes ?? [],
@@ -221,30 +194,6 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
         }
 
         ShowNotes(report);
-        return true;
-    }
-
-    private async Task IsSteadyOnOlderMockAsync(
-        TimeSpan? within, CancellationToken cancellationToken)
-    {
-        var calm = _hasBeenSteady ? FrameworkDesign.CalmTimeDefault : Steadiness.LearningTime;
-        var timeout = (within ?? DefaultTimeout) + calm + PollInterval;
-        await HoldsAsync("steady", timeout, after: null, cancellationToken).ConfigureAwait(false);
-        _hasBeenSteady = true;
-    }
-
-    private async Task RecoversOnOlderMockAsync(
-        string action, TimeSpan? within, CancellationToken cancellationToken)
-    {
-        var minute = TimeSpan.FromMinutes(1);
-        await IsSteadyOnOlderMockAsync(minute, cancellationToken).ConfigureAwait(false);
-        await control.ActAsync(action, cancellationToken).ConfigureAwait(false);
-        await IsSteadyOnOlderMockAsync(within ?? minute, cancellationToken).ConfigureAwait(false);
-        await HasNoFindingsAsync("error", cancellationToken).ConfigureAwait(false);
-        if (await control.FindMissAsync(cancellationToken).ConfigureAwait(false) is { } report)
-        {
-            throw new ExpectationException(report, journal: []);
-        }
     }
 
     private Task<WaitReport> WaitAsync(
@@ -298,21 +247,18 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
                 ? [command, $"after a new start of the mock with --seed {state.Seed}"]
                 : [command],
         };
-        var stories = await ReadIfOfferedAsync(control.GetStoriesAsync(stop.Token))
-            .ConfigureAwait(false);
-        var lint = await ReadIfOfferedAsync(control.GetLintAsync(cancellationToken: stop.Token))
-            .ConfigureAwait(false);
+        var stories = await control.GetStoriesAsync(stop.Token).ConfigureAwait(false);
+        var lint = await ReadLintAsync(stop.Token).ConfigureAwait(false);
         return new(FailureReport.Of(failed, url, state, journal, file, stories, lint), journal);
     }
 
-    /// <returns>Null if the mock refuses: an older one has no stories, and the linter may be off.
-    /// </returns>
-    private static async Task<T?> ReadIfOfferedAsync<T>(Task<T> request)
-        where T : class
+    /// <returns>Null if the linter is off.</returns>
+    private async Task<LintReport?> ReadLintAsync(CancellationToken cancellationToken)
     {
         try
         {
-            return await request.ConfigureAwait(false);
+            return await control.GetLintAsync(cancellationToken: cancellationToken)
+                .ConfigureAwait(false);
         }
         catch (ControlException)
         {

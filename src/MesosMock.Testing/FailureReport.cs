@@ -34,7 +34,7 @@ internal static class FailureReport
         });
 
     private static ReportedStory Describe(MockStory story) => new(
-        story.Title ?? story.Action,
+        story.Title,
         story.Steps.Select(step => (step.After, step.Kind, step.Text)),
         story.End);
 

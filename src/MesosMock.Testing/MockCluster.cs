@@ -153,7 +153,8 @@ public sealed class MockCluster : IAsyncDisposable
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The cluster. Disposing it does not stop the mock.</returns>
     /// <exception cref="HttpRequestException">No server answers within 40 s.</exception>
-    /// <exception cref="ControlException">The server is not a mock.</exception>
+    /// <exception cref="ControlException">The server is not a mock, or is older than this library.
+    /// </exception>
     /// <exception cref="ArgumentException">The URL has no scheme, or the options set a probe or
     /// enable supervision.</exception>
     public static async Task<MockCluster> ConnectAsync(
@@ -352,20 +353,15 @@ public sealed class MockCluster : IAsyncDisposable
     /// has started end with the old cluster. Expectations count from the start of the fresh one.
     /// </summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
-    /// <exception cref="ControlException">The mock is read-only, or older than 0.10.0. The
-    /// frameworks have ended all the same.</exception>
+    /// <exception cref="ControlException">The mock is read-only. The frameworks have ended all the
+    /// same.</exception>
     public Task<ActionReport> ResetAsync(CancellationToken cancellationToken = default) =>
         _handle.ResetAsync(Control, Waits, cancellationToken);
 
     /// <summary>Heals all faults, disarms rules, ends temporary ratios and resumes time.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> HealAsync(CancellationToken cancellationToken = default) =>
-        PanicAsync(cancellationToken); // an older mock knows only that name
-
-    /// <inheritdoc cref="HealAsync"/>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public Task<ActionReport> PanicAsync(CancellationToken cancellationToken = default) =>
-        Control.ActAsync("panic", cancellationToken);
+        Control.ActAsync("heal", cancellationToken);
 
     /// <summary>Undoes an action.</summary>
     /// <param name="sequence">Journal number of the action; null for the last one.</param>
@@ -494,7 +490,6 @@ public sealed class MockCluster : IAsyncDisposable
     /// minute.</param>
     /// <param name="cancellationToken">Cancels the wait.</param>
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
-    /// <exception cref="ControlException">The mock is older than 0.4.0.</exception>
     public Task ExpectSteadyAsync(
         TimeSpan? within = null, CancellationToken cancellationToken = default) =>
         Waits.IsSteadyAsync(within, cancellationToken);

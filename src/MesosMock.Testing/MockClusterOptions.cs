@@ -1,5 +1,4 @@
 using System.Collections.ObjectModel;
-using System.ComponentModel;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Testing;
@@ -62,22 +61,6 @@ public sealed record MockClusterOptions
     public TimeSpan? RunFor { get; init; }
 
     /// <summary>
-    /// Whether tasks run until something breaks or kills them, as services do. Task rules of
-    /// <see cref="Configure"/> come first.
-    /// </summary>
-    /// <value>Default false: a task finishes after 5 s.</value>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool KeepTasksRunning { get; init; }
-
-    /// <summary>
-    /// Whether the cluster behaves as Mesos does where the defaults differ: finite capacity, no
-    /// TASK_STAGING, states by the framework's capabilities, and host names that resolve.
-    /// </summary>
-    /// <value>Default false. <see cref="Configure"/> can override each implied setting.</value>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool Realistic { get; init; }
-
-    /// <summary>
     /// Whether commands and custom executors run as processes of this computer, without isolation.
     /// They end with the cluster. Linux only.
     /// </summary>
@@ -115,14 +98,6 @@ public sealed record MockClusterOptions
     /// <summary>Default timeout of waits and expectations, in real time.</summary>
     /// <value>Default 10 s.</value>
     public TimeSpan Timeout { get; init; } = MockCluster.DefaultTimeout;
-
-    /// <summary>An older name of <see cref="Timeout"/>.</summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public TimeSpan Patience
-    {
-        get => Timeout;
-        init => Timeout = value;
-    }
 
     /// <summary>Folder for the journals of failed expectations.</summary>
     /// <value>Default null: the system's temporary folder.</value>

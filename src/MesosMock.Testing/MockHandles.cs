@@ -1,4 +1,3 @@
-using System.Net;
 using MesosMock.Demo;
 using MesosMock.Scenarios.Live;
 using MesosMock.Scenarios.Supervision;
@@ -41,7 +40,7 @@ internal sealed class RemoteMock : IMockHandle
         var session = new TestSession(TimeProvider.System) { WaitsOutRefusals = true };
         var (control, first) = await GreetAsync(url).ConfigureAwait(false);
         var last = first;
-        if (first?.ControlUrl is { } other)
+        if (first.ControlUrl is { } other)
         {
             control.Dispose();
 
@@ -50,14 +49,14 @@ internal sealed class RemoteMock : IMockHandle
             (control, last) = await GreetAsync(new(api, "../..")).ConfigureAwait(false);
         }
 
-        foreach (var warning in last?.Warnings ?? [])
+        foreach (var warning in last.Warnings ?? [])
         {
             System.Console.WriteLine($"warning: {warning}");
         }
 
-        return (control, first?.Url ?? url, first is null ? url : new(first.FindMaster(url)));
+        return (control, first.Url ?? url, new(first.FindMaster(url)));
 
-        async Task<(ControlClient, MockConnection?)> GreetAsync(Uri address)
+        async Task<(ControlClient, MockConnection)> GreetAsync(Uri address)
         {
             var client = ControlClient.Create(address, access);
             client.Session = session;
@@ -88,22 +87,15 @@ internal sealed class RemoteMock : IMockHandle
         await waits.EndClusterAsync().ConfigureAwait(false);
         await Supervisor.DisposeAsync().ConfigureAwait(false);
         Supervisor = CreateSupervisor();
-        try
+        var report = await control.ActAsync(ClusterReset.Line, CancellationToken.None)
+            .ConfigureAwait(false);
+        waits.Start = 0;
+        if (report.Warning is { } warning)
         {
-            var report = await control.ActAsync(ClusterReset.Line, CancellationToken.None)
-                .ConfigureAwait(false);
-            waits.Start = 0;
-            if (report.Warning is { } warning)
-            {
-                System.Console.WriteLine($"warning: {warning}");
-            }
+            System.Console.WriteLine($"warning: {warning}");
+        }
 
-            return report;
-        }
-        catch (ControlException error) when (error.Status == (int)HttpStatusCode.BadRequest)
-        {
-            throw new ControlException(error.Status, "a reset needs mesosmock 0.10.0 or later", []);
-        }
+        return report;
     }
 }
 
@@ -169,7 +161,7 @@ internal sealed class OwnMock : IMockHandle
     {
         var server = _current.Server;
         var url = ClientSetup.UrlOf(server, server.SpareControlEndPoint ?? server.EndPoint);
-        return ControlClient.Create(new Uri(url), access with { Insecure = true });
+        return new(new Uri(url), access with { Insecure = true }, configure: null);
     }
 
     /// <summary>Begins to carry out the requests for a reset.</summary>

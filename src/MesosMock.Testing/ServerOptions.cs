@@ -128,11 +128,6 @@ internal static class ServerOptions
             cluster = cluster with { Agents = [agents] };
         }
 
-        if (options.Realistic)
-        {
-            cluster = cluster.AsRealistic();
-        }
-
         cluster = options.Configure?.Invoke(cluster) ?? cluster;
         if (cluster.Resources.NeedsFiniteCapacity())
         {
@@ -164,8 +159,7 @@ internal static class ServerOptions
             return cluster with { TaskRules = rules };
         }
 
-        var keepsTasks = options.LikeMesos || options.KeepTasksRunning;
-        return keepsTasks ? cluster.KeepingTasksRunning() : cluster;
+        return options.LikeMesos ? cluster.KeepingTasksRunning() : cluster;
     }
 
     private static void Check(AgentGroupOptions group)

@@ -94,8 +94,8 @@ public sealed record MockStory
     /// <summary>What the action did.</summary>
     public string Effect { get; init; } = "";
 
-    /// <summary>The headline, such as <c>kill agent S1</c>; null from an older mock.</summary>
-    public string? Title { get; init; }
+    /// <summary>The headline, such as <c>kill agent S1</c>.</summary>
+    public string Title { get; init; } = "";
 
     /// <summary>The steps that followed the action, oldest first.</summary>
     public IReadOnlyList<MockStoryStep> Steps { get; init; } = [];

@@ -8,11 +8,14 @@ using System.Text.Json.Nodes;
 namespace MesosMock.Testing;
 
 /// <summary>Client for the control API of a mock, <c>/mesosmock/v1</c>. Thread-safe.</summary>
+/// <remarks>A mock that is older than the client gets no action: the first call throws a
+/// <see cref="ControlException"/>.</remarks>
 public sealed class ControlClient : IDisposable
 {
     private readonly HttpClient _http;
     private readonly ClientAccess _access;
     private volatile Uri _root;
+    private volatile bool _needsVersionCheck;
 
     /// <summary>Creates a client.</summary>
     /// <param name="url">
@@ -30,9 +33,8 @@ public sealed class ControlClient : IDisposable
     /// The token; null for the environment variable <c>MESOSMOCK_TOKEN</c>, or nothing.
     /// </param>
     public ControlClient(Uri url, string? token)
-        : this(url, new ClientAccess { Token = token }.WithEnvironment(), configure: null)
-    {
-    }
+        : this(url, new ClientAccess { Token = token }.WithEnvironment(), configure: null) =>
+        _needsVersionCheck = true;
 
     /// <summary>Creates a client with the given handler.</summary>
     internal ControlClient(Uri url, HttpMessageHandler handler)
@@ -42,8 +44,8 @@ public sealed class ControlClient : IDisposable
         _http = new HttpClient(handler) { Timeout = System.Threading.Timeout.InfiniteTimeSpan };
     }
 
-    /// <summary>Creates a client without an HTTP timeout, because a wait request carries its own
-    /// timeout.</summary>
+    /// <summary>Creates a client that leaves the mock's version to its caller. It has no HTTP
+    /// timeout, because a wait request carries its own.</summary>
     internal ControlClient(Uri url, ClientAccess access, Action<SocketsHttpHandler>? configure)
     {
         ArgumentNullException.ThrowIfNull(url);
@@ -73,7 +75,7 @@ public sealed class ControlClient : IDisposable
     /// <returns>The client.</returns>
     /// <exception cref="ArgumentException">A file cannot be read or is invalid.</exception>
     public static ControlClient Create(Uri url, ClientAccess access) =>
-        new(url, access, configure: null);
+        new(url, access, configure: null) { _needsVersionCheck = true };
 
     /// <summary>Runs an action, given as a line of the action language.</summary>
     /// <param name="line">For example <c>agents kill agent(S2)</c>.</param>
@@ -113,18 +115,10 @@ public sealed class ControlClient : IDisposable
         return CallAsync<ActionReport>("actions", body, cancellationToken);
     }
 
-    /// <returns>Null if the mock is older than 0.11.0.</returns>
-    internal async Task<MockConnection?> ConnectAsync(CancellationToken cancellationToken)
-    {
-        var response = await SendAsync("connect", body: null, cancellationToken)
-            .ConfigureAwait(false);
-        return response.Refusal is { Status: (int)HttpStatusCode.NotFound }
-            ? null
-            : Read<MockConnection>(response);
-    }
+    internal Task<MockConnection> ConnectAsync(CancellationToken cancellationToken) =>
+        GetAsync<MockConnection>("connect", cancellationToken);
 
-    /// <summary>Runs the line of a console's key. An older mock runs it as if it were typed.
-    /// </summary>
+    /// <summary>Runs the line of a console's key.</summary>
     internal Task<ActionReport> ActForKeyAsync(string line, CancellationToken cancellationToken) =>
         CallAsync<ActionReport>(
             "actions?typed=false", new() { ["action"] = line }, cancellationToken);
@@ -342,44 +336,17 @@ public sealed class ControlClient : IDisposable
 
     /// <summary>Waits for a steady framework, runs the action unless it is null, and waits for the
     /// verdict. A null timeout leaves the limit to the mock.</summary>
-    /// <returns>Null if the mock is older than 0.5.0, and so has done nothing.</returns>
-    internal async Task<WaitReport?> JudgeRecoveryAsync(
+    internal async Task<WaitReport> JudgeRecoveryAsync(
         string? action, TimeSpan? timeout, long after, CancellationToken cancellationToken)
     {
-        const string Route = "recovery";
         var body = new JsonObject
         {
             ["action"] = action,
             ["timeout"] = timeout?.TotalSeconds,
             ["after"] = after,
         };
-        var response = await SendAsync(Route, body, cancellationToken).ConfigureAwait(false);
-        if (response.Status == (int)HttpStatusCode.NotFound)
-        {
-            // A 404 means a missing route, or an action that matched no target. A GET tells them
-            // apart: an existing route answers it with 405.
-            var get = await SendAsync(Route, body: null, cancellationToken).ConfigureAwait(false);
-            if (get.Status == (int)HttpStatusCode.NotFound)
-            {
-                return null;
-            }
-        }
-
+        var response = await SendAsync("recovery", body, cancellationToken).ConfigureAwait(false);
         return ReadWaitReport(response);
-    }
-
-    /// <returns>The mock's report if the last action had no effect; otherwise null.</returns>
-    internal async Task<string?> FindMissAsync(CancellationToken cancellationToken)
-    {
-        var body = new JsonObject { ["expr"] = "count(agent(*)) >= 0", ["fail_on_miss"] = true };
-        var response = await SendAsync("wait", body, cancellationToken).ConfigureAwait(false);
-        if (response.Status == (int)HttpStatusCode.RequestTimeout)
-        {
-            return JsonNode.Parse(response.Text)?["report"]?.GetValue<string>();
-        }
-
-        ThrowIfRefused(response);
-        return null;
     }
 
     /// <summary>The machine-readable description of the control API.</summary>
@@ -396,9 +363,11 @@ public sealed class ControlClient : IDisposable
     /// <param name="route">The path below the control API, with its query.</param>
     /// <param name="body">The body; null for none.</param>
     /// <param name="cancellationToken">Cancels the request.</param>
+    /// <exception cref="ControlException">The server is an older mock, or none.</exception>
     internal async Task<ControlResponse> SendAsync(
         string route, JsonObject? body, CancellationToken cancellationToken)
     {
+        await CheckVersionAsync(cancellationToken).ConfigureAwait(false);
         if (body is not null && Session is { WaitsOutRefusals: true })
         {
             // Behind a proxy, only a GET can wait for a closed port.
@@ -414,7 +383,7 @@ public sealed class ControlClient : IDisposable
         try
         {
             using var response = await RequestAsync(
-                route, body, HttpCompletionOption.ResponseContentRead, cancellationToken)
+                route, body, HttpCompletionOption.ResponseContentRead, Session, cancellationToken)
                 .ConfigureAwait(false);
             var answer = await ReadAsync(response, cancellationToken).ConfigureAwait(false);
             return answer with { IsToAction = acts };
@@ -434,16 +403,66 @@ public sealed class ControlClient : IDisposable
         + "answer of mesosmock; a proxy is the likely cause: check its path and its time limits";
 
     /// <summary>Sends a GET whose body the caller reads as a stream.</summary>
-    internal Task<HttpResponseMessage> OpenAsync(
-        string route, CancellationToken cancellationToken) => RequestAsync(
-            route, body: null, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+    internal async Task<HttpResponseMessage> OpenAsync(
+        string route, CancellationToken cancellationToken)
+    {
+        await CheckVersionAsync(cancellationToken).ConfigureAwait(false);
+        return await GetHeadersAsync(route, Session, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task CheckVersionAsync(CancellationToken cancellation)
+    {
+        if (!_needsVersionCheck)
+        {
+            return;
+        }
+
+        // Asking must change nothing. The mock takes a client for a test if it asks for "connect",
+        // or if a session has learnt the cluster's id. This route has a fixed answer.
+        var session = Session is { WaitsOutRefusals: true } ? Session : null;
+        var whole = HttpCompletionOption.ResponseContentRead;
+        using var greeting =
+            await SendToAsync(new(_root, "lint/rules"), body: null, whole, session, cancellation)
+                .ConfigureAwait(false);
+        var answer = await ReadAsync(greeting, cancellation).ConfigureAwait(false);
+        var version = MockVersion.Of(greeting);
+        if (version is null && answer.Status < (int)HttpStatusCode.InternalServerError)
+        {
+            // An older mock names its version only to a console.
+            using var snapshot = await GetHeadersAsync("console", session: null, cancellation)
+                .ConfigureAwait(false);
+            version = MockVersion.Of(snapshot);
+        }
+
+        var place = MockAddress.WithoutUser(_root.AbsoluteUri);
+        if (version is null && !greeting.Headers.Contains(TestSession.ClusterHeader))
+        {
+            var problem = $"{place} sends no header {MockVersion.Header}: it is no MesosMock, or a "
+                + "proxy drops that header";
+            throw answer is { IsGood: true, IsObject: true }
+                ? new ControlException(answer.Status, problem, nearest: [])
+                : RefusalOf(answer);
+        }
+
+        MockVersion.ThrowIfOlder(version, place);
+        _needsVersionCheck = false;
+    }
+
+    private Task<HttpResponseMessage> GetHeadersAsync(
+        string route, TestSession? session, CancellationToken cancellation) => RequestAsync(
+            route, body: null, HttpCompletionOption.ResponseHeadersRead, session, cancellation);
 
     /// <summary>If the URL ends with a path of the mock, the mock names the right one.</summary>
     private async Task<HttpResponseMessage> RequestAsync(
-        string route, JsonObject? body, HttpCompletionOption until, CancellationToken cancellation)
+        string route,
+        JsonObject? body,
+        HttpCompletionOption until,
+        TestSession? session,
+        CancellationToken cancellation)
     {
         var root = _root;
-        var response = await SendToRootAsync().ConfigureAwait(false);
+        var response = await SendToAsync(new(root, route), body, until, session, cancellation)
+            .ConfigureAwait(false);
         if (response.StatusCode != HttpStatusCode.MisdirectedRequest)
         {
             return response;
@@ -459,17 +478,25 @@ public sealed class ControlClient : IDisposable
         response.Dispose();
         root = new(root, $"{relative}/");
         _root = root;
-        return await SendToRootAsync().ConfigureAwait(false);
+        return await SendToAsync(new(root, route), body, until, session, cancellation)
+            .ConfigureAwait(false);
+    }
 
-        async Task<HttpResponseMessage> SendToRootAsync() => Session is { } session
-            ? await session.SendAsync(SendOnceAsync, isGet: body is null, cancellation)
-                .ConfigureAwait(false)
-            : await SendOnceAsync(cluster: null).ConfigureAwait(false);
+    private Task<HttpResponseMessage> SendToAsync(
+        Uri url,
+        JsonObject? body,
+        HttpCompletionOption until,
+        TestSession? session,
+        CancellationToken cancellation)
+    {
+        return session is null
+            ? SendOnceAsync(cluster: null)
+            : session.SendAsync(SendOnceAsync, isGet: body is null, cancellation);
 
         async Task<HttpResponseMessage> SendOnceAsync(string? cluster)
         {
             var method = body is null ? HttpMethod.Get : HttpMethod.Post;
-            using var request = new HttpRequestMessage(method, new Uri(root, route));
+            using var request = new HttpRequestMessage(method, url);
             if (body is not null)
             {
                 var type = new MediaTypeHeaderValue("application/json");

@@ -14,7 +14,8 @@ public sealed class ControlException : Exception
         Nearest = nearest;
     }
 
-    /// <summary>The HTTP status: 400, 401, 403, 404, 409, 413, 500, 503.</summary>
+    /// <summary>The HTTP status: 400, 401, 403, 404, 409, 413, 500, 503; or 426 if the mock is
+    /// older than this library.</summary>
     public int Status { get; }
 
     /// <summary>Valid names that resemble the mistyped name in the refused request; often

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
@@ -8,8 +7,6 @@ namespace MesosMock.Testing;
 /// <summary>What an action did.</summary>
 public sealed record ActionReport
 {
-    private const string HealFault = "fault heal ";
-
     /// <summary>Journal number of the action. Later entries have higher numbers.</summary>
     [JsonPropertyName("seq")]
     public long Sequence { get; init; }
@@ -42,29 +39,8 @@ public sealed record ActionReport
 
     /// <summary>The number of the fault rule that the action added.</summary>
     /// <value>Null if the action added no rule.</value>
-    [JsonIgnore]
-    public int? FaultNumber => Fault ?? FaultOfOlderMock;
-
-    [JsonInclude]
-    internal int? Fault { get; init; }
-
-    /// <summary>An older mock names the fault rule only in the action line that heals the
-    /// fault.</summary>
-    private int? FaultOfOlderMock
-    {
-        get
-        {
-            if (UndoAction is null || !UndoAction.StartsWith(HealFault, StringComparison.Ordinal))
-            {
-                return null;
-            }
-
-            var digits = UndoAction[HealFault.Length..];
-            var isNumber = int.TryParse(
-                digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number);
-            return isNumber ? number : null;
-        }
-    }
+    [JsonPropertyName("fault")]
+    public int? FaultNumber { get; init; }
 }
 
 /// <summary>A target of an action.</summary>
@@ -151,7 +127,7 @@ public sealed record WaitReport
     public bool IsMet => Sequence is not null;
 
     /// <summary>The wait's unmet conditions, each split into what was seen and the closest match;
-    /// null from an older mock.</summary>
+    /// null for a pass.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<UnmetCondition>? Unmet { get; init; }
@@ -173,24 +149,23 @@ public sealed record WaitReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? Weakness { get; init; }
 
-    /// <summary>What a failed wait expected; null for a pass, and from an older mock.</summary>
+    /// <summary>What a failed wait expected; null for a pass.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? Expected { get; init; }
 
-    /// <summary>The time limit of a failed wait, such as <c>within 30 s</c>; null for a pass, and
-    /// from an older mock.</summary>
+    /// <summary>The time limit of a failed wait, such as <c>within 30 s</c>; null for a pass.
+    /// </summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? NotMet { get; init; }
 
-    /// <summary>Why frameworks get no new offer; null for a pass, and from an older mock.</summary>
+    /// <summary>Why frameworks get no new offer; null for a pass.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? NoOffers { get; init; }
 
-    /// <summary>Settings of the mock that the test may not know of; null for a pass, and from an
-    /// older mock.</summary>
+    /// <summary>Settings of the mock that the test may not know of; null for a pass.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? Notes { get; init; }
@@ -413,10 +388,6 @@ public sealed record MockFramework
 }
 
 /// <summary>An entry of the journal: an input, an event in the cluster, or an output.</summary>
-/// <remarks>
-/// This is the control API's form of the simulator's <c>JournalEntry</c>. Both types are released,
-/// so neither can replace the other.
-/// </remarks>
 public sealed record MockJournalEntry
 {
     /// <summary>Number of the entry, starting at 1.</summary>

@@ -1,3 +1,4 @@
+using MesosMock.Client.Control;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Abstractions;
 using Microsoft.AspNetCore.Http;
@@ -52,6 +53,11 @@ internal sealed class MasterApplication(
         }
 
         var endpoint = endpoints.Find(path);
+        if (endpoint.Row.Path == ControlEndpoint.Path)
+        {
+            context.Response.Headers[MockVersion.Header] = ProgramVersion.Text;
+        }
+
         if (Refuse(endpoint.Row, context) is { } refusal)
         {
             return PlainResponse.SendText(context, StatusCodes.Status403Forbidden, refusal);

@@ -1,4 +1,6 @@
 using System.Net;
+using MesosMock.Client.Control;
+using MesosMock.Simulation.Transfer;
 using MesosMock.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -124,6 +126,7 @@ public sealed class LostAnswerTests
                 if (!isLost)
                 {
                     var (code, text) = await proxy.PassAsync(mock, context.Request);
+                    context.Response.Headers[MockVersion.Header] = ProgramVersion.Text;
                     context.Response.StatusCode = code;
                     await context.Response.WriteAsync(text);
                     return;

@@ -10,7 +10,7 @@ public sealed class SharedMockTests
 {
     private const string Endless = "fault add conn.refused lasts=never";
 
-    private static readonly MockClusterOptions Patient = new() { Patience = Patience.Max };
+    private static readonly MockClusterOptions Patient = new() { Timeout = Patience.Max };
 
     [Fact]
     public async Task After_a_foreign_reset_no_check_passes_until_the_tests_own_reset()

@@ -11,8 +11,8 @@ public sealed class SteadyTests
     public async Task A_remote_test_can_wait_for_steady_and_ctl_exits_4_on_an_unclear_verdict()
     {
         using var file = new TemporaryFile("speed = 5");
-        await using var own =
-            await MockCluster.StartAsync(new() { ConfigFile = file.Path, KeepTasksRunning = true });
+        await using var own = await MockCluster.StartAsync(
+            new() { ConfigFile = file.Path, Configure = options => options.KeepingTasksRunning() });
         await using var connected = await MockCluster.ConnectAsync(own.Url);
         own.StartDemoFramework();
         await connected.ExpectSteadyAsync(Patience.Max);

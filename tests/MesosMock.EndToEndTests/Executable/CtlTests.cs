@@ -40,7 +40,7 @@ public sealed class CtlTests
     public async Task An_unreachable_mock_makes_ctl_exit_with_3()
     {
         var (exitCode, _, error) = await MockCommand.RunAsync(
-            "ctl", "--url", "http://127.0.0.1:1", "panic");
+            "ctl", "--url", "http://127.0.0.1:1", "heal");
 
         Assert.Equal(3, exitCode);
         Assert.Contains("cannot reach ", error);

@@ -62,16 +62,15 @@ public sealed class HostedFrameworkTests
     {
         await using var mock = await MockProcess.StartAsync(
             "--like-mesos", "--agents", "1", "--", MockProgram.Path, "demo-framework", "{url}");
-        var url = new Uri($"http://127.0.0.1:{mock.Port}");
-        using var control = new MesosMock.Testing.ControlClient(url);
+        const string Wait = """{"expr":"count(agent(*)) >= 0","fail_on_miss":true}""";
         await mock.Control.WaitAsync("count(task(state=RUNNING)) > 0");
 
         await mock.Control.DoAsync("fault add kill.lost");
-        var missed = await control.FindMissAsync(CancellationToken.None);
+        var (_, missed) = await mock.Control.PostAsync("wait", Wait);
         await mock.Control.DoAsync("agents kill agent(framework=*) --mode one");
 
-        Assert.Contains("because the action has hit nothing", missed);
-        Assert.Null(await control.FindMissAsync(CancellationToken.None));
+        Assert.Contains("because the action has hit nothing", missed.Text("report"));
+        Assert.Equal(200, (await mock.Control.PostAsync("wait", Wait)).Status);
     }
 
     [LinuxTheory(Linux.Processes)]

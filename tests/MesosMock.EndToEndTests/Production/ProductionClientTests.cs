@@ -15,9 +15,9 @@ public sealed class ProductionClientTests
         Masters = 3,
         Tls = true,
         Credentials = new Dictionary<string, string> { ["ann"] = "x", ["demo"] = "hush" },
-        KeepTasksRunning = true,
+        Configure = options => options.KeepingTasksRunning(),
         Speed = 20,
-        Patience = Patience.Max,
+        Timeout = Patience.Max,
     };
 
     [Fact]

@@ -203,8 +203,8 @@ public sealed class FileAndScenarioTests : IDisposable
     private Task<MockCluster> StartAsync(string keys) => MockCluster.StartAsync(new()
     {
         ConfigFile = Write(keys),
-        KeepTasksRunning = true,
-        Patience = Patience.Max,
+        Configure = options => options.KeepingTasksRunning(),
+        Timeout = Patience.Max,
         JournalFolder = _folder.Path,
     });
 

@@ -6,7 +6,7 @@ namespace MesosMock.EndToEndTests.Testing;
 /// another.</summary>
 public sealed class LibraryResetTests
 {
-    private static readonly MockClusterOptions Patient = new() { Patience = Patience.Max };
+    private static readonly MockClusterOptions Patient = new() { Timeout = Patience.Max };
 
     [Fact]
     public async Task A_reset_ends_the_frameworks_and_keeps_addresses_and_certificates()

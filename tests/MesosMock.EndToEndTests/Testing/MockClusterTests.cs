@@ -8,7 +8,7 @@ namespace MesosMock.EndToEndTests.Testing;
 /// another.</summary>
 public sealed class MockClusterTests
 {
-    private static readonly MockClusterOptions Patient = new() { Patience = Patience.Max };
+    private static readonly MockClusterOptions Patient = new() { Timeout = Patience.Max };
 
     private static readonly JsonSerializerOptions Strict = new()
     {
@@ -17,9 +17,9 @@ public sealed class MockClusterTests
     };
 
     [LinuxFact(Linux.Addresses)]
-    public async Task With_the_Realistic_option_agents_have_loopback_addresses_as_host_names()
+    public async Task With_the_LikeMesos_option_agents_have_loopback_addresses_as_host_names()
     {
-        await using var cluster = await MockCluster.StartAsync(new() { Realistic = true });
+        await using var cluster = await MockCluster.StartAsync(new() { LikeMesos = true });
 
         var state = await cluster.Control.GetStateAsync("agents");
 

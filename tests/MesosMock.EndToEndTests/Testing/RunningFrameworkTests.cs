@@ -163,9 +163,9 @@ public sealed class RunningFrameworkTests : IDisposable
 
     private Task<MockCluster> StartAsync() => MockCluster.StartAsync(new()
     {
-        KeepTasksRunning = true,
+        Configure = options => options.KeepingTasksRunning(),
         Speed = 5,
-        Patience = Patience.Max,
+        Timeout = Patience.Max,
         JournalFolder = _folder.Path,
     });
 }

@@ -36,6 +36,13 @@ public sealed class OtherSystemTests
         ExitCode = 1,
     };
 
+    private static readonly BindingCase Refuses = Passes with
+    {
+        Name = "with an older program",
+        Prints = [@"the mock .* is version 0\.2\.0, this binding [\d.]+: upgrade the mock"],
+        ExitCode = 1,
+    };
+
     [FactAfterPacking]
     public Task On_other_platforms_pip_finds_a_wheel_that_uses_the_mesosmock_on_PATH() =>
         AssertUsesPathAsync(Find("python") with { Install = InstallWheel });
@@ -80,6 +87,9 @@ public sealed class OtherSystemTests
         await Programs.RunAsync(new("chmod", ["+x", script]));
 
         await AssertAsync(project, Passes);
+
+        await File.WriteAllTextAsync(script, "#!/bin/sh\nexec python3 ../stale.py\n");
+        await AssertAsync(project, Refuses);
     }
 
     private static async Task AssertAsync(BindingProject project, BindingCase expected)

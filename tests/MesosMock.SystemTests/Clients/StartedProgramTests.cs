@@ -94,7 +94,7 @@ public sealed class StartedProgramTests : IDisposable
 
     private Task<MockCluster> StartAsync() => MockCluster.StartAsync(new()
     {
-        Patience = Patience.Max,
+        Timeout = Patience.Max,
         JournalFolder = _folder.Path,
     });
 }

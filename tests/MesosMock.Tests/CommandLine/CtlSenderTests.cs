@@ -63,7 +63,7 @@ public sealed class CtlSenderTests : IDisposable
     {
         _mock.Refusals = 1;
 
-        await Assert.ThrowsAsync<HttpRequestException>(() => SendAsync("panic"));
+        await Assert.ThrowsAsync<HttpRequestException>(() => SendAsync("heal"));
     }
 
     [Fact]

@@ -20,8 +20,8 @@ public sealed class ControlClientTests
         using var spy = new SpyHandler();
         using var control = new ControlClient(new("http://mock"), spy);
 
-        await control.ActAsync("panic");
-        await control.CheckAsync(["panic"]);
+        await control.ActAsync("heal");
+        await control.CheckAsync(["heal"]);
         await control.GetChecksAsync(null, 0, CancellationToken.None);
         await control.PlayCheckAsync("peace", "demo", CancellationToken.None);
         await control.CancelCheckAsync(1, CancellationToken.None);
@@ -46,21 +46,6 @@ public sealed class ControlClientTests
             Operations().Except(OnlyForBindings).Order(StringComparer.Ordinal),
             spy.Requests.Select(request => $"{request.Method} {request.Path}")
                 .Order(StringComparer.Ordinal));
-    }
-
-    [Theory]
-    [InlineData(null, "/recovery")]
-    [InlineData("/recovery", "/recovery /recovery /wait /actions /wait /lint /wait")]
-    public async Task ExpectRecoveryAsync_falls_back_to_waits_only_if_the_mock_lacks_its_route(
-        string? missing, string routes)
-    {
-        using var spy = new SpyHandler { MissingRoute = missing };
-        using var control = new ControlClient(new("http://mock"), spy);
-        await using var cluster = MockCluster.Over(control, new("http://mock"));
-
-        await cluster.ExpectRecoveryAsync("master failover");
-
-        Assert.Equal(routes.Split(' '), spy.Requests.Select(request => request.Path));
     }
 
     [Fact]

@@ -22,9 +22,6 @@ internal sealed class SpyHandler : HttpMessageHandler
     public (HttpStatusCode Status, string Body) Answer { get; set; } =
         (HttpStatusCode.OK, """{"seq":1,"actions":[]}""");
 
-    /// <summary>A route that gets 404, as from an older mock; null for none.</summary>
-    public string? MissingRoute { get; init; }
-
     protected override async Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request, CancellationToken cancellationToken)
     {
@@ -33,11 +30,6 @@ internal sealed class SpyHandler : HttpMessageHandler
             : await request.Content.ReadAsStringAsync(cancellationToken);
         var path = request.RequestUri!.AbsolutePath; // a request that is sent has one
         _requests.Add(($"{request.Method}", path["/mesosmock/v1".Length..], body));
-        if (_requests[^1].Path == MissingRoute)
-        {
-            return new(HttpStatusCode.NotFound);
-        }
-
         var isStream = path.EndsWith("stream", StringComparison.Ordinal);
         return new(Answer.Status)
         {

@@ -50,9 +50,9 @@ public sealed class TypedActionTests
     };
 
     // The actions that the test library must offer. Process actions are exempt, since a test uses
-    // RunningFramework. So is "heal", which the library sends by its older name for released mocks.
-    private static IEnumerable<ActionInfo> InLibrary => ActionCatalogue.InfosWithAliases
-        .Where(info => info.Noun != SchedulerActions.Noun && info.Name != HealAllAction.Name);
+    // RunningFramework.
+    private static IEnumerable<ActionInfo> InLibrary =>
+        ActionCatalogue.Infos.Where(info => info.Noun != SchedulerActions.Noun);
 
     [Fact]
     public async Task The_test_library_has_a_method_for_every_action_of_the_catalogue()
@@ -96,7 +96,7 @@ public sealed class TypedActionTests
     {
         var sent = await CallAllAsync();
 
-        var known = ActionCatalogue.InfosWithAliases.ToDictionary(info => info.Name);
+        var known = ActionCatalogue.Infos.ToDictionary(info => info.Name);
         var able = sent
             .Where(action => action.Parameters.Except(["mode"]).Except(
                 known[NameIn(action.Line)].Parameters.Select(one => one.Name)).Any())
@@ -150,7 +150,7 @@ public sealed class TypedActionTests
         Assert.Equal(text, given.GetProperty("return-after").GetString());
     }
 
-    private static string NameIn(string line) => ActionCatalogue.InfosWithAliases
+    private static string NameIn(string line) => ActionCatalogue.Infos
         .Select(info => info.Name)
         .Where(name => (line + " ").StartsWith(name + " ", StringComparison.Ordinal))
         .OrderByDescending(name => name.Length)

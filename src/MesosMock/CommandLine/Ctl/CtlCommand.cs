@@ -123,6 +123,12 @@ internal static class CtlCommand
             await context.Error.WriteLineAsync(MockAddress.Describe(address, error));
             return ExitCodes.NotReachable;
         }
+        catch (ControlException error)
+        {
+            await context.Error.WriteLineAsync(
+                $"{CommandLineProgram.Name}: {SafeText.Of(error.Message)}");
+            return error.Status == MockVersion.TooOld ? ExitCodes.Usage : ExitCodes.Refused;
+        }
     }
 
     private static int Usage(string problem, CommandContext context)

@@ -16,6 +16,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
     private bool _hasRefusedConnections;
 
     /// <exception cref="HttpRequestException">The mock cannot be reached.</exception>
+    /// <exception cref="ControlException">The server is an older mock, or none.</exception>
     public Task<ControlResponse> SendAsync(CtlRequest request, CancellationToken cancellationToken)
     {
         var isFirst = !_hasSent;

@@ -13,9 +13,7 @@ internal static class CtlStories
 
     private static IEnumerable<string> LinesOfStory(JsonElement story)
     {
-        // An older mock sends stories without a title.
-        var title = story.TryGetProperty("title", out var own) ? own : story.GetProperty("effect");
-        yield return $"#{story.GetProperty("seq")} {title}";
+        yield return $"#{story.GetProperty("seq")} {story.GetProperty("title")}";
         foreach (var step in story.GetProperty("steps").EnumerateArray())
         {
             var after = TimeSpan.FromSeconds(step.GetProperty("after").GetDouble());
@@ -43,28 +41,16 @@ internal static class CtlStories
     /// <summary>The verdict and then its details, as in the console.</summary>
     private static string[] DescribeEnd(JsonElement story)
     {
-        var isHeal = story.TryGetProperty("heal", out var heal) && heal.GetBoolean();
-        if (isHeal || (story.TryGetProperty("listed", out var listed) && !listed.GetBoolean()))
+        if (story.GetProperty("heal").GetBoolean() || !story.GetProperty("listed").GetBoolean())
         {
             return [$"{story.GetProperty("effect")}"];
         }
 
-        // An older mock sends no verdict.
-        var end = $"{story.GetProperty("end")}";
-        if (!story.TryGetProperty("summary", out var summary))
-        {
-            return [end];
-        }
-
-        var verdict = story.TryGetProperty("shown_verdict", out var shown)
-            ? shown
-            : story.GetProperty("verdict");
-        var line = $"{VerdictWords.Of($"{verdict}")}: {summary}";
+        var summary = story.GetProperty("summary");
+        var line = $"{VerdictWords.Of($"{story.GetProperty("shown_verdict")}")}: {summary}";
 
         // The whole text of an unclear story is its reason again, or that with a remedy.
-        var details = story.TryGetProperty("unclear", out var doubt) && doubt.GetString() is { } why
-            ? why
-            : end;
+        var details = story.GetProperty("unclear").GetString() ?? $"{story.GetProperty("end")}";
         return details == $"{summary}" ? [line] : [line, $"  {details}"];
     }
 }
