@@ -80,7 +80,7 @@ internal sealed class WaitAnswers(EndpointServices services)
     {
         var reason = exitCode is null ? FindEarlyEnd(wait) : FailureText.OfExit(exitCode.Value);
         return reason is null
-            ? FailAsync(context, wait, "it did not hold in time", failed)
+            ? FailAsync(context, wait, "the condition was not met in time", failed)
             : FailAsync(context, wait, reason, failed with { Time = $"because {reason}" });
     }
 

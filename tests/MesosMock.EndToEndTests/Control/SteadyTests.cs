@@ -38,7 +38,7 @@ public sealed class SteadyTests
             await MockCommand.RunAsync("ctl", "--url", $"{cluster.Url}", "wait", "steady");
 
         Assert.Equal(0, exitCode);
-        Assert.Matches(@"^holds at \d+\s*$", output);
+        Assert.Matches(@"^the condition is met at journal entry \d+\s*$", output);
         Assert.StartsWith("not verified: that it survives the end of the failure", errors);
     }
 

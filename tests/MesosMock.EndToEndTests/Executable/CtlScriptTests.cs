@@ -34,7 +34,7 @@ public sealed class CtlScriptTests
         var (exitCode, output, errors) = await RunAsync(mock, $"--file {file.Path}");
 
         Assert.Equal((0, ""), (exitCode, errors));
-        Assert.Matches("(?s)S1 partitioned.*holds at.*holds at.*clock: ", output);
+        Assert.Matches("(?s)S1 partitioned.*is met.*is met.*clock: ", output);
     }
 
     [LinuxTheory(Linux.Processes)]
@@ -48,7 +48,7 @@ public sealed class CtlScriptTests
         var (exitCode, output, _) = await RunAsync(mock, arguments, Lines);
 
         Assert.Equal(0, exitCode);
-        Assert.Matches("(?s)S1 partitioned.*holds at.*holds at.*clock: ", output);
+        Assert.Matches("(?s)S1 partitioned.*is met.*is met.*clock: ", output);
     }
 
     [LinuxFact(Linux.Processes)]
@@ -79,7 +79,7 @@ public sealed class CtlScriptTests
 
         Assert.Equal(1, exitCode);
         Assert.StartsWith("standard input:2: ", errors);
-        Assert.Matches(@"^\d+: [^\n]*\nundo [^\n]*\n$", output);
+        Assert.Matches(@"^\d+: [^\n]*\nto undo: [^\n]*\n$", output);
     }
 
     [LinuxFact(Linux.Processes)]

@@ -27,7 +27,7 @@ public sealed class CtlTests
         Assert.Equal(
             (0, 0, 0, 1, 1, 2, 2), (good, table, json, refused, late, senseless, usage));
         Assert.Contains(": agent S1 partitioned, back in 1m", output);
-        Assert.Contains("undo (healing): agents heal agent:S1", output);
+        Assert.Contains("to undo: agents heal agent:S1", output);
         Assert.Contains("mesos-agent-1", agents);
         Assert.StartsWith("{\"seq\":", raw);
         Assert.Matches(@"(?s)^#\d+ partition agent S1.*\n +\+0.0s +undo", stories);

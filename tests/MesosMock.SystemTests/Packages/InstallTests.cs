@@ -63,7 +63,7 @@ public sealed class InstallTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     private static void AssertWorks(string output) => Assert.Matches(
-        "(?s)holds at.*forced to TASK_FAILED.*holds at.*config.toml: ok.*Install\n=======.*"
+        "(?s)is met.*forced to TASK_FAILED.*is met.*config.toml: ok.*Install\n=======.*"
             + "complete -c mesosmock",
         output);
 

@@ -21,6 +21,23 @@ public sealed class CtlTableTests
         Assert.EndsWith($" {expected}", output.ToString().TrimEnd());
     }
 
+    [Theory]
+    [InlineData("agents", """{"state":"awaited","used":"{}"}""", "reregistering  -")]
+    [InlineData("agents", """{"partitioned":true,"draining":false}""", "yes          no")]
+    [InlineData("faults", """{"state":"healed"}""", "undone")]
+    [InlineData("actions", """{"undo":"healing"}""", "yes")]
+    [InlineData("no_offers", """{"cause":"agent_away","text":"S1 is killed"}""", "S1 is killed")]
+    public void Tables_of_ctl_have_the_words_of_the_screen(string part, string row, string cells)
+    {
+        using var output = new StringWriter { NewLine = "\n" };
+        var context = new CommandContext(() => Stream.Null, output, output, null!); // runs no mock
+
+        new CtlPrinter(context, IsJson: false, _ => "")
+            .Print(new("state", null), new(200, $$"""{"{{part}}":[{{row}}]}""", null));
+
+        Assert.EndsWith($"\n  {cells}\n", output.ToString());
+    }
+
     [Fact]
     public void Tables_of_ctl_are_aligned_by_columns()
     {

@@ -77,7 +77,7 @@ internal sealed record CtlPrinter(
 
         if (root.GetProperty("undo_action").GetString() is { } undo)
         {
-            WriteLine($"undo ({root.GetProperty("undo")}): {undo}");
+            WriteLine($"to undo: {undo}");
         }
     });
 
@@ -90,7 +90,7 @@ internal sealed record CtlPrinter(
 
     private void PrintHeld(JsonElement root)
     {
-        WriteLine($"holds at {root.GetProperty("seq")}");
+        WriteLine($"the condition is met at journal entry {root.GetProperty("seq")}");
 
         // The notes go to standard error, since scripts expect only one line, with the number, on
         // standard output.
@@ -247,7 +247,7 @@ internal sealed record CtlPrinter(
     private void PrintEntry(JsonElement entry)
     {
         var cause = entry.GetProperty("cause").GetInt64();
-        var causeSuffix = cause > 0 ? $"  <- {cause}" : "";
+        var causeSuffix = cause > 0 ? $"  (caused by {cause})" : "";
         var text = ShortId.Shorten($"{entry.GetProperty("text")}");
         WriteLine(
             $"{entry.GetProperty("seq"),7}  {entry.GetProperty("time")}  "
@@ -268,8 +268,8 @@ internal sealed record CtlPrinter(
             }
             else if (part.Value.ValueKind == JsonValueKind.Object)
             {
-                var pairs = part.Value.EnumerateObject()
-                    .Select(pair => $"{pair.Name}={pair.Value}");
+                var pairs = part.Value.EnumerateObject().Select(pair =>
+                    $"{pair.Name}={CtlTableWords.OfValue(part.Name, pair.Name, pair.Value)}");
                 WriteLine($"{part.Name}: {string.Join(' ', pairs)}");
             }
             else
@@ -283,7 +283,7 @@ internal sealed record CtlPrinter(
     {
         if (jobs.ValueKind != JsonValueKind.Object)
         {
-            WriteLine("jobs: 0");
+            WriteLine("jobs: none");
             return;
         }
 
@@ -300,7 +300,7 @@ internal sealed record CtlPrinter(
 
     private void PrintTable(string name, JsonElement[] rows)
     {
-        WriteLine($"{name}: {rows.Length}");
+        WriteLine($"{CtlTableWords.OfPart(name)}: {rows.Length}");
         if (rows.Length == 0)
         {
             return;
@@ -310,7 +310,8 @@ internal sealed record CtlPrinter(
         var columns = rows[0].EnumerateObject()
             .Where(column => column.Value.ValueKind != JsonValueKind.Array
                 && column.Value.ValueKind != JsonValueKind.Object)
-            .Select(column => FormatColumn(rows, column.Name))
+            .Where(column => !CtlTableWords.IsRedundant(name, column.Name))
+            .Select(column => FormatColumn(name, rows, column.Name))
             .ToArray();
         var lineCount = 1 + rows.Length;
         for (var line = 0; line < lineCount; line++)
@@ -321,25 +322,25 @@ internal sealed record CtlPrinter(
     }
 
     /// <summary>The heading and the cells of a column, padded to the same width.</summary>
-    private static string[] FormatColumn(JsonElement[] rows, string column)
+    private static string[] FormatColumn(string part, JsonElement[] rows, string column)
     {
-        string[] cells = [column.ToUpperInvariant(), .. CellsOf(rows, column)];
+        string[] cells = [CtlTableWords.OfColumn(column), .. CellsOf(part, rows, column)];
         var width = cells.Max(cell => TextColumns.Of(cell));
         return Array.ConvertAll(cells, cell => TextColumns.Pad(cell, width));
     }
 
     /// <summary>Each master numbers its ids from 0, so a column's ids are not shortened if two
     /// would look the same.</summary>
-    private static string[] CellsOf(JsonElement[] rows, string column)
+    private static string[] CellsOf(string part, JsonElement[] rows, string column)
     {
-        var whole = Array.ConvertAll(rows, row => Cell(row, column));
+        var whole = Array.ConvertAll(rows, row => Cell(part, row, column));
         var shortened = Array.ConvertAll(whole, ShortId.Shorten);
         var stayDistinct = shortened.Distinct().Count() == whole.Distinct().Count();
         return stayDistinct ? shortened : whole;
     }
 
-    private static string Cell(JsonElement row, string column) =>
-        row.TryGetProperty(column, out var value) && value.ValueKind != JsonValueKind.Null
-            ? value.ToString()
+    private static string Cell(string part, JsonElement row, string column) =>
+        row.TryGetProperty(column, out var value)
+            ? CtlTableWords.OfValue(part, column, value)
             : "-";
 }
