@@ -14,12 +14,10 @@ internal sealed record ListedRun(
 
     public string Explanation { get; init; } = "";
 
-    /// <summary>Null from an older mock.</summary>
-    public string? Summary { get; init; }
+    public string Summary { get; init; } = "";
 
-    /// <summary>False if the summary only repeats the explanation; null from an older mock.
-    /// </summary>
-    public bool? HasOwnSummary { get; init; }
+    /// <summary>False if the summary only repeats the explanation.</summary>
+    public bool HasOwnSummary { get; init; }
 
     public long? Story { get; init; }
 
@@ -35,8 +33,7 @@ internal sealed record ListedRun(
 
     public bool OfCommand { get; init; }
 
-    /// <summary>The steps of the check run; null from an older mock.</summary>
-    public IReadOnlyList<ListedStep>? Steps { get; init; }
+    public IReadOnlyList<ListedStep> Steps { get; init; } = [];
 }
 
 internal sealed record ListedStep(string Step, string Text, string State, string Detail);

@@ -118,13 +118,13 @@ internal sealed record ControlError(
 
 /// <summary>The answer of <c>/check</c>: one item for each action line.</summary>
 /// <param name="Reasons">Why the line would be refused; null if it would not.</param>
-/// <param name="Forecasts">What each line would do; an older mock sends no list.</param>
-/// <param name="ShownReasons">The reasons in the console's words; null from an older mock.</param>
+/// <param name="Forecasts">What each line would do.</param>
+/// <param name="ShownReasons">The reasons in the console's words.</param>
 /// <param name="ShownForecasts">The same for the forecasts.</param>
-/// <param name="ShownRemedies">What helps after each refusal; null from an older mock.</param>
+/// <param name="ShownRemedies">What helps after each refusal.</param>
 internal sealed record LineChecks(
     IReadOnlyList<string?> Reasons,
-    IReadOnlyList<string?>? Forecasts,
-    IReadOnlyList<string?>? ShownReasons,
-    IReadOnlyList<string?>? ShownForecasts,
-    IReadOnlyList<string?>? ShownRemedies);
+    IReadOnlyList<string?> Forecasts,
+    IReadOnlyList<string?> ShownReasons,
+    IReadOnlyList<string?> ShownForecasts,
+    IReadOnlyList<string?> ShownRemedies);

@@ -22,7 +22,7 @@ public sealed record ActionReport
     /// <value>Null for no such reason.</value>
     public string? Warning { get; init; }
 
-    /// <summary>The effect in the console's words; null from an older mock.</summary>
+    /// <summary>The effect in the console's words.</summary>
     [JsonInclude]
     internal string? ShownEffect { get; init; }
 
