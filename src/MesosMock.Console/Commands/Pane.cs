@@ -76,7 +76,7 @@ internal abstract class Pane(char number, string title)
     public virtual IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) => [];
 
     /// <summary>Whether a typed word means this pane.</summary>
-    public virtual bool IsCalled(string name) =>
+    public bool IsCalled(string name) =>
         title.Equals(name, StringComparison.OrdinalIgnoreCase) || name == $"{number}";
 
     /// <summary>The rows that the pane needs at the top of a screen that it shares.</summary>

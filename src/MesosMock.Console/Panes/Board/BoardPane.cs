@@ -87,10 +87,6 @@ internal sealed class BoardPane : Pane
         ? _scope.Layout.Groups.FirstOrDefault(group => group.Name == Cursor.Name)
         : null;
 
-    // Earlier releases called this pane "overview".
-    public override bool IsCalled(string name) =>
-        base.IsCalled(name) || name.Equals("overview", StringComparison.OrdinalIgnoreCase);
-
     public override BoardNeed FindNeed(BoardRoom room) => _height.Choose(room, _scope, _view);
 
     public override void Watch(ClusterView view)
