@@ -1,6 +1,6 @@
 using System.Net;
 using System.Text.Json;
-using MesosMock.Client;
+using MesosMock.Client.Control;
 using MesosMock.Testing;
 
 namespace MesosMock.Console.Remote;

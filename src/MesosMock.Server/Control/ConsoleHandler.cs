@@ -1,4 +1,4 @@
-using MesosMock.Client;
+using MesosMock.Client.Control;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;

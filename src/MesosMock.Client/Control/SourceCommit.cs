@@ -1,4 +1,4 @@
-namespace MesosMock.Client;
+namespace MesosMock.Client.Control;
 
 /// <summary>The commit that the program or the test library was built from.</summary>
 internal static class SourceCommit
