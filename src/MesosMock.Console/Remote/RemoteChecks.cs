@@ -119,7 +119,7 @@ internal sealed class RemoteChecks(
             FrameworkId = new(run.FrameworkId),
             State = StateOf<CheckState>(run.State),
             Sentence = run.Explanation,
-            OwnSummary = run.HasOwnSummary is true ? run.Summary : null,
+            OwnSummary = run.HasOwnSummary ? run.Summary : null,
             Story = run.Story,
             StartEntry = run.StartSeq,
             LastEntry = run.EndSeq ?? long.MaxValue,
@@ -127,7 +127,7 @@ internal sealed class RemoteChecks(
             Note = run.Note,
             TimeLeft = run.SecondsLeft is { } left ? TimeSpan.FromSeconds(left) : null,
             IsOfCommand = run.OfCommand,
-            Steps = [.. run.Steps?.Select(StepOf) ?? []],
+            Steps = [.. run.Steps.Select(StepOf)],
         };
 
     private static StepView StepOf(ListedStep step) =>
