@@ -92,11 +92,10 @@ internal abstract record Effect
         long Process, ProgramLaunch Program, IReadOnlyList<FileFetch> Fetches, int OutputBytesMax)
         : OfProcesses
     {
-        // Not public, since a new public property would change the digests in record files.
-        internal IReadOnlyList<VolumeTarget> Volumes { get; init; } = [];
+        public IReadOnlyList<VolumeTarget> Volumes { get; init; } = [];
 
         /// <summary>Real time for which a process's descendants may outlive it.</summary>
-        internal TimeSpan Linger { get; init; }
+        public TimeSpan Linger { get; init; }
     }
 
     /// <summary>Sends a signal; a process that has ended meanwhile gets none.</summary>

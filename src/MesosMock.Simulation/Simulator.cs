@@ -318,8 +318,7 @@ internal sealed class Simulator
             return refusal;
         }
 
-        // Emits the effect although the file is already written, because the digests in the
-        // recording of a run include it.
+        // The file is written already, but a record counts the effect.
         Emit(effect);
         return null;
     }

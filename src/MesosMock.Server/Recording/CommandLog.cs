@@ -5,11 +5,11 @@ using Microsoft.Extensions.Logging;
 namespace MesosMock.Server.Recording;
 
 /// <summary>
-/// Writes every command to a file: a header line with the run's options, then one JSON object per
-/// line with the moment (<c>at</c>, ticks of <see cref="Instant"/>), the command's name and parts,
-/// and what the simulator did until then (<c>effects</c>, <c>digest</c>). The last line
-/// (<c>end</c>) has the same figures for the whole run. Calls are written in the JSON of the v1
-/// API, whatever their encoding on the wire.
+/// Writes every command to a file: a header line with the program's version and the run's options,
+/// then one JSON object per line with the moment (<c>at</c>, ticks of <see cref="Instant"/>), the
+/// command's name and parts, and what the simulator did until then (<c>effects</c>,
+/// <c>digest</c>). The last line (<c>end</c>) has the same figures for the whole run. Calls are
+/// written in the JSON of the v1 API, whatever their encoding on the wire.
 /// </summary>
 internal sealed class CommandLog : IDisposable
 {
@@ -74,9 +74,9 @@ internal sealed class CommandLog : IDisposable
     {
         _json.WriteStartObject();
         _json.WriteNumber(RecordJson.Format, RecordJson.FormatVersion);
-        _json.WriteNumber(RecordJson.Behaviour, RecordJson.BehaviourVersion);
         _json.WriteNumber("seed"u8, options.Cluster.Seed);
         _json.WriteNumber(RecordJson.Start, start.Ticks);
+        _json.WriteString(RecordJson.Version, ProgramVersion.Text);
         _json.WritePropertyName(RecordJson.Cluster);
         JsonSerializer.Serialize(
             _json, options.Cluster, RecordContext.Default.ClusterOptions);
@@ -101,7 +101,7 @@ internal sealed class CommandLog : IDisposable
         {
             if (!command.OnlyReads() && !_isClosed)
             {
-                _digest.Add(reply);
+                _digest.Add(command, reply);
             }
         }
     }
@@ -261,19 +261,10 @@ internal static class RecordJson
 {
     /// <summary>The version of the record file format; it changes when the meaning of a line
     /// does.</summary>
-    public const int FormatVersion = 2;
-
-    /// <summary>
-    /// The version of the cluster's behaviour for the same commands. It increases with each release
-    /// that corrects something, because older records cannot have the same digests then.
-    /// </summary>
-    public const int BehaviourVersion = 12;
-
-    /// <summary>The last version with <see cref="ClusterOptions.IsOfOlderRecord"/>.</summary>
-    public const int OlderBehaviourVersion = 5;
+    public const int FormatVersion = 3;
 
     public const string Format = "format";
-    public const string Behaviour = "behaviour";
+    public const string Version = "version";
     public const string Start = "start";
     public const string Cluster = "cluster";
     public const string At = "at";
@@ -294,10 +285,11 @@ internal static class RecordJson
 /// <param name="Number">The line's number, from 1.</param>
 /// <param name="At">The moment of the command, or of the end.</param>
 /// <param name="Effects">The number of the simulator's effects until then.</param>
-/// <param name="Digest">The digest of what the simulator did until then.</param>
+/// <param name="Digest">The digest of what peers have received until then; null if the record
+/// has none that this program can compare.</param>
 /// <param name="Command">The command; null at the end of the run.</param>
 internal sealed record RecordedLine(
-    int Number, Instant At, long Effects, string Digest, Command? Command)
+    int Number, Instant At, long Effects, string? Digest, Command? Command)
 {
     /// <summary>Why the command could not write a file; null if nothing failed.</summary>
     public string? FileFailure { get; init; }

@@ -9,9 +9,13 @@ internal sealed class LineLimitStream(Stream inner, int lineBytesMax)
 {
     private long _lineBytes;
 
+    /// <summary>Whether a read has found no more bytes.</summary>
+    public bool HasEnded { get; private set; }
+
     public override int Read(Span<byte> buffer)
     {
         var count = inner.Read(buffer);
+        HasEnded = count == 0;
         var lastLineFeed = buffer[..count].LastIndexOf((byte)'\n');
         if (lastLineFeed >= 0)
         {

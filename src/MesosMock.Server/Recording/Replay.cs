@@ -1,13 +1,7 @@
-using System.Buffers;
-using System.Buffers.Binary;
-using System.Security.Cryptography;
-using System.Text;
-using System.Text.Json;
-
 namespace MesosMock.Server.Recording;
 
 /// <summary>Replays a record file and compares the simulator's output with the recorded
-/// digests.</summary>
+/// counts and digests.</summary>
 internal static class Replay
 {
     private const int HeaderLine = 1;
@@ -25,6 +19,7 @@ internal static class Replay
         var journal = new RecentEntries();
         var cluster = Create(options, start, journal);
         var commands = 0L;
+        var hasDigests = true;
         RecordedLine? lastApplied = null;
 
         // A replay writes no files. Each write succeeds or fails as it did in the record.
@@ -34,15 +29,13 @@ internal static class Replay
         {
             cluster.AdvanceTo(line.At);
             DigestEffects(cluster, digest);
+            hasDigests &= line.Digest is not null;
             if (difference is null && Differs(digest, line))
             {
                 difference = DescribeDifference(lastApplied, line, digest, journal);
-                if (!reader.IsOfOtherVersion)
+                if (reader.Version == ProgramVersion.Text)
                 {
-                    return new(commands, digest.Effects, digest.Current)
-                    {
-                        Difference = difference,
-                    };
+                    break;
                 }
             }
 
@@ -51,22 +44,24 @@ internal static class Replay
             {
                 journal.Entries.Clear();
                 var reply = cluster.Apply(command);
-                digest.Add(reply);
+                digest.Add(command, reply);
                 commands++;
             }
         }
 
+        var hasStopped = difference is not null && reader.Version == ProgramVersion.Text;
         var hasEndLine = lastApplied is { Command: null };
         return new(commands, digest.Effects, digest.Current)
         {
-            IsCutShort = !hasEndLine,
-            IsOfOtherVersion = reader.IsOfOtherVersion,
+            IsCutShort = !hasEndLine && !hasStopped,
+            Version = reader.Version,
+            HasDigests = hasDigests,
             Difference = difference,
         };
     }
 
     private static bool Differs(RunDigest digest, RecordedLine line) =>
-        digest.Effects != line.Effects || digest.Current != line.Digest;
+        digest.Effects != line.Effects || (line.Digest is { } known && digest.Current != known);
 
     /// <summary>Describes where a replay diverged. Each line of a record file has the totals from
     /// before its command, so the previous line is the cause.</summary>
@@ -150,134 +145,23 @@ internal sealed record ReplayDifference(
 /// <summary>The result of replaying a record file.</summary>
 /// <param name="Commands">The number of replayed commands.</param>
 /// <param name="Effects">The number of the simulator's effects.</param>
-/// <param name="Digest">The digest of what the simulator did.</param>
+/// <param name="Digest">The digest of what peers have received.</param>
 internal sealed record ReplayResult(long Commands, long Effects, string Digest)
 {
     /// <summary>Whether the record file lacks its closing line, as after <c>kill -9</c>. Then there
     /// is no proof of what its last command did.</summary>
     public bool IsCutShort { get; init; }
 
-    /// <summary>
-    /// Whether another version of this program wrote the record. Newer versions correct mistakes of
-    /// older ones, so differences are expected.
-    /// </summary>
-    public bool IsOfOtherVersion { get; init; }
+    /// <inheritdoc cref="RecordReader.Version"/>
+    public string? Version { get; init; }
+
+    /// <summary>Whether another version wrote the record, so that a difference may be a
+    /// correction.</summary>
+    public bool IsOfOtherVersion => Version != ProgramVersion.Text;
+
+    /// <summary>False if only the number of each line's effects could be compared.</summary>
+    public bool HasDigests { get; init; }
 
     /// <summary>The first difference; null if there is none.</summary>
     public ReplayDifference? Difference { get; init; }
-}
-
-/// <summary>A digest of what a simulator did so far: its effects and replies in order.</summary>
-internal sealed class RunDigest : IDisposable
-{
-    // 64 bits of the hash are enough to tell two runs apart; forgery is no concern.
-    private const int ShownBytes = 8;
-
-    private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-    private readonly ArrayBufferWriter<byte> _bytes = new();
-    private readonly byte[] _current = new byte[SHA256.HashSizeInBytes];
-
-    /// <summary>The number of simulator effects that the digest covers.</summary>
-    public long Effects { get; private set; }
-
-    /// <summary>The digest of all simulator effects and replies so far.</summary>
-    public string Current
-    {
-        get
-        {
-            _hash.GetCurrentHash(_current);
-            return Convert.ToHexStringLower(_current.AsSpan(0, ShownBytes));
-        }
-    }
-
-    public void Add(Effect effect)
-    {
-        Effects++;
-        WriteText(effect.GetType().Name);
-        switch (effect)
-        {
-            case Effect.Send send:
-                WriteText(send.StreamId);
-                WriteMessage(send.Event);
-                break;
-            case Effect.SendDamaged sent:
-                WriteText(sent.StreamId);
-                WriteMessage(sent.Event);
-                WriteJson(sent.Damage);
-                break;
-            case Effect.SendToExecutor send:
-                WriteText(send.StreamId);
-                WriteMessage(send.Event);
-                break;
-            case Effect.Publish publish:
-                WriteMessage(publish.Event);
-                break;
-            case Effect.Snapshot snapshot:
-                WriteText(snapshot.StreamId);
-                WriteNumber(snapshot.Cluster.CountAgentsEver());
-                WriteNumber(snapshot.Cluster.Frameworks.Count);
-                WriteNumber(snapshot.Cluster.CompletedFrameworks.Count);
-                break;
-            default:
-                WriteJson(effect);
-                break;
-        }
-
-        AppendToHash();
-    }
-
-    public void Add(in CallReply reply)
-    {
-        WriteNumber(reply.Status);
-        WriteText(reply.Body);
-        switch (reply.Content)
-        {
-            case ReplyContent.Action { Result: var result }:
-                WriteNumber(result.Sequence);
-                WriteText(result.Effect);
-                break;
-            case ReplyContent.Operator { Response: var response }:
-                WriteMessage(response);
-                break;
-            case ReplyContent.Refusal or ReplyContent.Spoilt or ReplyContent.CutShort:
-                WriteJson(reply.Content);
-                break;
-            case ReplyContent.Older { Cluster: var cluster }:
-                WriteNumber(cluster.CountAgentsEver());
-                WriteNumber(cluster.Frameworks.Count);
-                break;
-        }
-
-        AppendToHash();
-    }
-
-    public void Dispose() => _hash.Dispose();
-
-    private void WriteMessage<T>(T message)
-        where T : IWireMessage<T> => WireCodec.WriteAsGiven(message, _bytes);
-
-    private void WriteJson(object value)
-    {
-        using var writer = new Utf8JsonWriter(_bytes);
-        JsonSerializer.Serialize(writer, value, value.GetType(), RecordContext.Default);
-    }
-
-    private void WriteText(string text)
-    {
-        var length = Encoding.UTF8.GetByteCount(text);
-        WriteNumber(length);
-        Encoding.UTF8.GetBytes(text, _bytes);
-    }
-
-    private void WriteNumber(long number)
-    {
-        BinaryPrimitives.WriteInt64LittleEndian(_bytes.GetSpan(sizeof(long)), number);
-        _bytes.Advance(sizeof(long));
-    }
-
-    private void AppendToHash()
-    {
-        _hash.AppendData(_bytes.WrittenSpan);
-        _bytes.ResetWrittenCount();
-    }
 }

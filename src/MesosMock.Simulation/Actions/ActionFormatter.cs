@@ -27,15 +27,6 @@ internal static class ActionFormatter
         return line.ToString();
     }
 
-    /// <summary>The line as versions before 0.6.0 wrote it, which their records' digests include.
-    /// They repeated the mode of <c>fault add</c> at the end.</summary>
-    public static string OfOlderRecord(ParsedAction parsed)
-    {
-        var line = new StringBuilder(Of(parsed));
-        AppendGiven(line, parsed, parsed.Action is AddFault ? [ActionNames.Mode] : []);
-        return line.ToString();
-    }
-
     private static void AppendGiven(
         StringBuilder line, ParsedAction parsed, IEnumerable<ActionParameter> parameters)
     {

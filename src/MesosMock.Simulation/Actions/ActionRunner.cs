@@ -27,9 +27,7 @@ internal sealed class ActionRunner(Simulator simulator)
 
     private CallReply ExecuteAndRecord(ParsedAction parsed)
     {
-        var line = simulator.Options.IsOfOlderRecord
-            ? ActionFormatter.OfOlderRecord(parsed)
-            : ActionFormatter.Of(MessageActions.WithoutSecrets(parsed, simulator));
+        var line = ActionFormatter.Of(MessageActions.WithoutSecrets(parsed, simulator));
         simulator.Observers.OnAction(parsed.Action.Info);
         var sequence = simulator.Journal.Act(line);
         var details = new ActionDetails { Clock = simulator.Clock };
@@ -140,7 +138,7 @@ internal sealed class ActionRunner(Simulator simulator)
             return outcome;
         }
 
-        if (ignored is not null && !simulator.Options.IsOfOlderRecord)
+        if (ignored is not null)
         {
             outcome = outcome with { Effect = outcome.Effect + context.Remark(ignored) };
         }

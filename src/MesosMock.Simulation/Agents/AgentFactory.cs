@@ -103,8 +103,8 @@ internal sealed class AgentFactory
         return former.Host.Agent;
     }
 
-    /// <summary>Parses an agent's resources leniently. Invalid ones are rejected in a
-    /// configuration, but old record files may contain them and must replay unchanged.</summary>
+    /// <summary>Parses an agent's resources leniently. A configuration rejects invalid ones, but a
+    /// stored record may have them.</summary>
     private (Repeated<Resource> Wire, ResourceSet Total) ResourcesOf(string text)
     {
         var resources = ResourceSetText.Parse(text, _group.DefaultRole).Resources;

@@ -69,7 +69,7 @@ internal sealed class AgentOutages(Simulator simulator)
     {
         agent.IsRebooting |= start.IsRebooted;
         GoDown(agent, AgentOutageKind.Restarting, new StartTimer(agent, start), down);
-        if (start.IsRebooted && !simulator.Options.IsOfRecordUpTo8)
+        if (start.IsRebooted)
         {
             EndTasks(agent, UnknownContainer);
         }
@@ -114,7 +114,7 @@ internal sealed class AgentOutages(Simulator simulator)
     /// (src/exec/exec.cpp, ExecutorProcess::reconnect).</summary>
     public void OnTaskEnded(ClusterTask task)
     {
-        if (task.Agent.IsStoppedByOutage && !simulator.Options.IsOfRecordUpTo8)
+        if (task.Agent.IsStoppedByOutage)
         {
             task.Agent.Outage?.EndedTasks.Add(task);
         }
@@ -124,7 +124,7 @@ internal sealed class AgentOutages(Simulator simulator)
     /// it, and an end from the agent means that the executor is gone.</summary>
     public void OnQueued(ClusterTask task, TaskStatusInfo status)
     {
-        if (!task.Agent.IsStoppedByOutage || simulator.Options.IsOfRecordUpTo9)
+        if (!task.Agent.IsStoppedByOutage)
         {
             return;
         }

@@ -16,8 +16,6 @@ internal sealed class EmulatedCheck(ClusterTask task, Instant? readyAt) : Timer
     // Null before the first result.
     private bool? _wasReady;
 
-    public override string Name => "CheckTimer";
-
     public bool HasFinalResult => _wasReady is { } wasReady && (wasReady || readyAt is null);
 
     public static EmulatedCheck AsPlanned(ClusterTask task, Simulator simulator)
@@ -33,7 +31,7 @@ internal sealed class EmulatedCheck(ClusterTask task, Instant? readyAt) : Timer
 
     public override void Fire(Simulator simulator)
     {
-        if (!simulator.TaskChecks.AwaitsAgent(task))
+        if (!TaskChecks.AwaitsAgent(task))
         {
             Run(simulator);
         }

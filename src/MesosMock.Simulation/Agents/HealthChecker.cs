@@ -15,10 +15,6 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
     private uint _failures;
     private bool _hasSucceeded;
 
-    /// <summary>The timer's name in the journal, kept for compatibility with existing
-    /// journals.</summary>
-    public override string Name => "HealthTimer";
-
     private TimeSpan Interval => TaskChecks.IntervalOf(check.IntervalSeconds);
 
     /// <summary>The task became healthy or unhealthy; the next check detects that.</summary>
@@ -35,7 +31,7 @@ internal sealed class HealthChecker(ClusterTask task, HealthCheck check, Instant
 
     public override void Fire(Simulator simulator)
     {
-        if (simulator.TaskChecks.AwaitsAgent(task))
+        if (TaskChecks.AwaitsAgent(task))
         {
             return;
         }

@@ -18,7 +18,8 @@ internal sealed class StandInAgents(Simulator simulator)
         simulator.AgentTable.All.LastOrDefault(agent => agent.Listener == listener);
 
     /// <summary>Differs from Mesos, whose master ignores such an agent (src/master/master.cpp,
-    /// Master::_registerSlave), because released suites may rely on it.</summary>
+    /// Master::_registerSlave), so that a suite which gives only its agents a domain works.
+    /// </summary>
     /// <returns>A warning if only the agent has a domain; else null.</returns>
     public static string? DescribeLoneDomain(AgentGroupOptions agent, ClusterOptions master) =>
         agent.Region is not null && master.Region is null
@@ -39,8 +40,7 @@ internal sealed class StandInAgents(Simulator simulator)
             return CallReply.Conflict($"The mock's limit is {Max} agents that run at once");
         }
 
-        if (DescribeLoneDomain(command.Settings.Group, simulator.Options) is { } warning
-            && !simulator.Options.IsOfOlderRecord)
+        if (DescribeLoneDomain(command.Settings.Group, simulator.Options) is { } warning)
         {
             simulator.Warn($"Agent at {command.Listener.Ip}:{command.Listener.Port}: {warning}");
         }

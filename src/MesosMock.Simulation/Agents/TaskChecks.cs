@@ -100,9 +100,8 @@ internal sealed class TaskChecks(Simulator simulator)
 
     /// <summary>Whether a task's checks are paused because its default executor has lost its agent
     /// (src/launcher/default_executor.cpp, disconnected). Other executors go on checking.</summary>
-    public bool AwaitsAgent(ClusterTask task) =>
-        task is { Agent.IsStoppedByOutage: true, Executor.IsDefault: true }
-        && !simulator.Options.IsOfRecordUpTo9;
+    public static bool AwaitsAgent(ClusterTask task) =>
+        task is { Agent.IsStoppedByOutage: true, Executor.IsDefault: true };
 
     /// <summary>An agent's outage is about to end. The checks that await it run at once
     /// (src/checks/checker_process.cpp, CheckerProcess::resume).</summary>

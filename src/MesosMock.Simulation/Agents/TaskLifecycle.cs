@@ -531,8 +531,7 @@ internal sealed class TaskLifecycle(Simulator simulator)
             simulator.Observers.OnFinishedByItself(task);
         }
 
-        var awaitsDraw = task is { Stage: TaskStage.Running, StageTimer.IsWaiting: true }
-            && !simulator.Options.IsOfRecordUpTo7;
+        var awaitsDraw = task is { Stage: TaskStage.Running, StageTimer.IsWaiting: true };
         var draw = Draw(task, "end");
         var end = task.Plan?.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);
         if (hasFinished && awaitsDraw && end == TaskState.Failed)

@@ -11,7 +11,7 @@ internal sealed class TaskReasons(Simulator simulator)
     /// <summary>Whether a status with this state and reason has the master as its source.</summary>
     /// <param name="state">The state.</param>
     /// <param name="reason">The reason; null for the usual one.</param>
-    public bool ComesFromMaster(TaskState state, TaskStatusReason? reason) =>
+    public static bool ComesFromMaster(TaskState state, TaskStatusReason? reason) =>
         IsReasonOfMaster(state, reason) || IsOnlyOfMaster(state);
 
     /// <summary>The state that a reason usually comes with, for a PARTITION_AWARE framework
@@ -138,8 +138,7 @@ internal sealed class TaskReasons(Simulator simulator)
 
     /// <summary>No agent calls its own task unreachable (src/master/master.cpp,
     /// Master::_markUnreachable).</summary>
-    private bool IsOnlyOfMaster(TaskState state) =>
-        state == TaskState.Unreachable && !simulator.Options.IsOfRecordUpTo9;
+    private static bool IsOnlyOfMaster(TaskState state) => state == TaskState.Unreachable;
 
     private static bool IsLimit(TaskStatusReason reason) => reason
         is TaskStatusReason.ContainerLimitation or TaskStatusReason.ContainerLimitationDisk

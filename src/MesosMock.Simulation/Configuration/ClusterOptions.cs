@@ -31,8 +31,8 @@ public sealed record ClusterOptions
     /// </summary>
     internal IReadOnlyList<KeyValuePair<string, string>>? ChangedKeys { get; init; }
 
-    /// <summary>The options for the command of an export. Null from an older mock, or from one
-    /// without a command line.</summary>
+    /// <summary>The options for the command of an export. Null for a mock without a command
+    /// line.</summary>
     internal RerunOptions? Rerun { get; init; }
 
     /// <summary>What healthy means for the framework under test.</summary>
@@ -44,31 +44,6 @@ public sealed record ClusterOptions
 
     /// <summary>Gives the masters other ids than the seed alone would.</summary>
     internal ulong MasterIdOffset { get; init; }
-
-    /// <summary>Whether the cluster replays a record of a version before 0.6.0. Such a version drew
-    /// by the ids of all tasks, and its journal has no entries for configured failures.</summary>
-    internal bool IsOfOlderRecord { get; init; }
-
-    /// <summary>Whether the cluster replays a record of behaviour version 6 or earlier, whose
-    /// actions found no task on an agent that a new master awaits.</summary>
-    internal bool IsOfRecordUpTo6 { get; init; }
-
-    /// <summary>Whether the cluster replays a record of behaviour version 7 or earlier, in which no
-    /// ratio failed a real task as it finished, and such a task awaited a replacement.</summary>
-    internal bool IsOfRecordUpTo7 { get; init; }
-
-    /// <summary>Whether the cluster replays a record of behaviour version 8 or earlier, in which
-    /// tasks and their results outlasted their hosts and executors.</summary>
-    internal bool IsOfRecordUpTo8 { get; init; }
-
-    /// <summary>Whether the cluster replays a record of behaviour version 9 or earlier, in which
-    /// agents could report TASK_UNREACHABLE, checks never paused, updates outlived their
-    /// executors, and any task of the same size could replace a service.</summary>
-    internal bool IsOfRecordUpTo9 { get; init; }
-
-    /// <summary>Whether the cluster replays a record of behaviour version 10 or earlier, in which
-    /// a task from a saved state was taken to have an empty command.</summary>
-    internal bool IsOfRecordUpTo10 { get; init; }
 
     /// <summary>Whether any task rule makes tasks end within an hour, so that they count as
     /// jobs.</summary>

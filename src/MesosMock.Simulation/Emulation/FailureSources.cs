@@ -11,9 +11,7 @@ internal sealed class FailureSources(Simulator simulator)
 {
     private HashSet<string> _announced = [];
 
-    /// <summary>Journal numbers are part of a record's action lines, so the replay of an older
-    /// record adds no entry.</summary>
-    private bool IsOn => simulator.Journal.IsKept && !simulator.Options.IsOfOlderRecord;
+    private bool IsOn => simulator.Journal.IsKept;
 
     /// <summary>Announces the ratios and rules that the configuration has gained.</summary>
     public void OnConfigured()
@@ -72,11 +70,6 @@ internal sealed class FailureSources(Simulator simulator)
     /// <summary>A ratio is about to refuse a launch.</summary>
     public void BeforeRefusal(TaskInfo info, OfferedResources grant)
     {
-        if (simulator.Options.IsOfOlderRecord)
-        {
-            return;
-        }
-
         var task = TaskLauncher.RecordOf(info, executor: null, grant, simulator);
         task.IsRefused = true;
         simulator.TaskRules.Apply(task, simulator);

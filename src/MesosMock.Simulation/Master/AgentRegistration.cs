@@ -49,7 +49,7 @@ internal sealed class AgentRegistration(Simulator simulator)
             simulator.Metrics.Count(MasterCounter.AgentRemovalsReasonRegistered);
             Losses.Remove(former, "a new agent registered at the same address");
         }
-        else if (!simulator.Options.IsOfRecordUpTo8)
+        else
         {
             // The master hears nothing of it, but the new agent destroys the old containers
             // (src/slave/containerizer/mesos/containerizer.cpp, recover).

@@ -37,7 +37,7 @@ internal sealed class ClusterTask
     public required Instant LaunchedAt { get; init; }
 
     /// <summary>Whether the task comes from a saved state, which does not have its command.
-    /// False while an older record replays.</summary>
+    /// </summary>
     public bool IsInherited { get; init; }
 
     /// <summary>The task's custom or default executor; null for a command task.</summary>

@@ -69,7 +69,7 @@ internal sealed class FormerAgents(Simulator simulator)
     public void MakeRoom()
     {
         var agents = simulator.AgentTable.All;
-        if (agents.Count < _sweepAtCount || simulator.Options.IsOfOlderRecord)
+        if (agents.Count < _sweepAtCount)
         {
             return;
         }

@@ -141,7 +141,7 @@ internal sealed class Inheritance(Simulator simulator)
             ResourcesView = new(resources),
             Executor = executor,
             LaunchedAt = simulator.Now,
-            IsInherited = !simulator.Options.IsOfRecordUpTo10,
+            IsInherited = true,
             Subject = DeterministicRandom.Subject(framework.Info.Name, record.TaskId.Value),
             IdUse = 0,
         };

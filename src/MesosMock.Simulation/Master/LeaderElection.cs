@@ -197,7 +197,7 @@ internal sealed class LeaderElection(Simulator simulator)
         foreach (var framework in table.Known.Concat(table.Unrecovered).ToArray())
         {
             Agent[] agents = [.. agentsOf[framework]];
-            framework.AgentsAtFailover = simulator.Options.IsOfRecordUpTo6 ? [] : agents;
+            framework.AgentsAtFailover = agents;
             simulator.Frameworks.ForgetRecord(framework, runsOnAgent: agents is not []);
         }
     }

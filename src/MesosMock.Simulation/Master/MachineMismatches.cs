@@ -10,11 +10,6 @@ internal static class MachineMismatches
 
     public static void Warn(IEnumerable<MachineId> machines, Simulator simulator)
     {
-        if (simulator.Options.IsOfOlderRecord)
-        {
-            return;
-        }
-
         var agents = simulator.AgentTable.All;
         var known = agents.Select(MachineKey.Of).ToHashSet();
         var unknown = machines.Select(MachineKey.Of).Where(key => !known.Contains(key)).ToList();

@@ -35,7 +35,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     /// since a fault may yet drop the launch.</summary>
     public void Prepare(ClusterTask task)
     {
-        task.Framework.Succession.Prepare(task, simulator.Options);
+        task.Framework.Succession.Prepare(task);
         if (!HasRandomId(task.Info))
         {
             return;
@@ -93,8 +93,7 @@ internal sealed partial class TaskIdentities(Simulator simulator)
     private static string PlaceOf(ClusterTask task, IEnumerable<ClusterTask> replicas) =>
         $"{replicas.TakeWhile(other => other.Replica < task.Replica).Count() + 1}";
 
-    private bool HasRandomId(TaskInfo task) =>
-        !simulator.Options.IsOfOlderRecord && IsRandom(task.TaskId.Value);
+    private bool HasRandomId(TaskInfo task) => IsRandom(task.TaskId.Value);
 
     /// <summary>Whether a text is certain to differ in the next run, since it has a random UUID or
     /// the current time. The master's own id follows from the seed.</summary>
@@ -256,7 +255,7 @@ internal sealed record TaskIdentity(string Id, string Name, string Selector)
     /// <summary>Whether the task has taken the place of another.</summary>
     public bool IsReplacement { get; init; }
 
-    /// <summary>The number of the task's replica; 0 from an older mock.</summary>
+    /// <summary>The number of the task's replica.</summary>
     public int Replica { get; init; }
 
     /// <inheritdoc cref="ClusterTask.RanAt"/>

@@ -79,10 +79,10 @@ internal sealed class TaskSuccession(Framework framework)
 
     /// <summary>Tells a task which replica it will be. It does not count as launched yet, since a
     /// fault may still drop it.</summary>
-    public void Prepare(ClusterTask task, ClusterOptions options)
+    public void Prepare(ClusterTask task)
     {
         var mayReplace = _waiting.Count > 0 || _guesses.Count > 0;
-        _prepared = mayReplace ? FindBySign(task) ?? Guess(task, options) : null;
+        _prepared = mayReplace ? FindBySign(task) ?? Guess(task) : null;
         task.Replica = _prepared?.Old.Task.Replica ?? (Begun + 1);
         if (_prepared is { Old.Task: var old } match)
         {
@@ -249,7 +249,7 @@ internal sealed class TaskSuccession(Framework framework)
         return null;
     }
 
-    private Match? Guess(ClusterTask task, ClusterOptions options)
+    private Match? Guess(ClusterTask task)
     {
         // Some frameworks give each launch a new name.
         if (!_byName.TryGetValue(task.Info.Name, out var like)
@@ -285,9 +285,8 @@ internal sealed class TaskSuccession(Framework framework)
         // The last of several equal tasks is as uncertain as the first.
         return best is null ? null : new(best, Sign: null, isAmbiguous || _doubted is not []);
 
-        bool IsOtherWork(ClusterTask old) => old.Info.Name != task.Info.Name
-            && !options.IsOfRecordUpTo9
-            && !WorkLikeness.MayBeSame(old, task);
+        bool IsOtherWork(ClusterTask old) =>
+            old.Info.Name != task.Info.Name && !WorkLikeness.MayBeSame(old, task);
     }
 
     /// <summary>A task that was taken for the replacement of another one begins its own replica.

@@ -36,7 +36,7 @@ internal sealed class TaskTable(Simulator simulator)
         task.State = status.State;
         task.Statuses = [status];
         HoldResources(task);
-        task.Framework.Succession.Prepare(task, simulator.Options);
+        task.Framework.Succession.Prepare(task);
         task.Framework.Succession.Add(task);
         Track(task);
         simulator.OperatorStreams?.Publish(OperatorEvents.TaskAdded(task), task);
@@ -315,8 +315,7 @@ internal sealed class TaskTable(Simulator simulator)
     private void NoteOver(ClusterTask task, TaskState state)
     {
         var isService = task.KeepsRunning(simulator);
-        var isRealJob = task.HasFinishedByItself && !simulator.Options.IsOfRecordUpTo7;
-        var isDone = state == TaskState.Finished && (!isService || isRealJob);
+        var isDone = state == TaskState.Finished && (!isService || task.HasFinishedByItself);
         task.Framework.Succession.OnOver(task, isService, needsReplacement: !isDone);
     }
 

@@ -51,27 +51,51 @@ internal static class ReplayCommand
 
     private static string Describe(ReplayResult result)
     {
-        if (result is { Difference: { } first, IsOfOtherVersion: true })
+        if (result is { Difference: { } difference, IsOfOtherVersion: false })
         {
-            return $": replayed to its end: {result.Commands} commands, {result.Effects} effects, "
-                + $"digest {result.Digest}; from line {first.Line} on ({first.Command}) not the "
-                + "same, because another version recorded it: behaviour has been corrected since";
-        }
-
-        if (result.Difference is { } difference)
-        {
-            // If the recording and the replay have equally many effects, the text reads "had 3
-            // effects, now 3 others".
-            var others = difference.EffectsRecorded == difference.EffectsReplayed ? " others" : "";
             var entries = difference.Now.Select(entry => $"\n  now: {SafeText.Of(entry)}");
-            return $":{difference.Line}: differs: {difference.Command} and the time after it "
-                + $"had {difference.EffectsRecorded} effects, now {difference.EffectsReplayed}"
-                + others
-                + string.Concat(entries);
+            return $":{difference.Line}: differs: {Describe(difference)}{string.Concat(entries)}";
         }
 
-        var note = result.IsCutShort ? "; cut short: the last command is not checked" : "";
-        return $": the same: {result.Commands} commands, {result.Effects} effects, "
-            + $"digest {result.Digest}{note}";
+        var isSame = result is { Difference: null, HasDigests: true };
+        var totals = $"{result.Commands} commands, {result.Effects} effects";
+        var head = isSame
+            ? $"the same: {totals}, digest {result.Digest}"
+            : $"replayed to its end: {totals}";
+        List<string> parts = [head];
+        if (result.IsOfOtherVersion)
+        {
+            var version = SafeText.Of(result.Version ?? "0.12.0 or earlier");
+            parts.Add($"recorded by version {version}");
+        }
+
+        if (!result.HasDigests)
+        {
+            parts.Add("compared by count only, not by content");
+        }
+
+        if (result.Difference is { } first)
+        {
+            parts.Add($"line {first.Line} is the first that differs: {Describe(first)}");
+        }
+        else if (!result.HasDigests)
+        {
+            parts.Add("each line had as many effects as recorded");
+        }
+
+        if (result.IsCutShort)
+        {
+            parts.Add("cut short: the last command is not checked");
+        }
+
+        return $": {string.Join("; ", parts)}";
+    }
+
+    /// <summary>With equally many effects, the text reads "had 3 effects, now 3 others".</summary>
+    private static string Describe(ReplayDifference difference)
+    {
+        var others = difference.EffectsRecorded == difference.EffectsReplayed ? " others" : "";
+        return $"{SafeText.Of(difference.Command)} and the time after it had "
+            + $"{difference.EffectsRecorded} effects, now {difference.EffectsReplayed}{others}";
     }
 }

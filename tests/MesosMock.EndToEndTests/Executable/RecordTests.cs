@@ -1,4 +1,5 @@
 using System.Text.Json;
+using MesosMock.Simulation.Transfer;
 
 namespace MesosMock.EndToEndTests.Executable;
 
@@ -23,7 +24,8 @@ public sealed class RecordTests
             .Select(line => JsonDocument.Parse(line).RootElement).ToList();
         var header = lines[0];
         var commands = lines.Skip(1).SkipLast(1).Select(Describe).ToList();
-        Assert.Equal(2, header.GetProperty("format").GetInt32());
+        Assert.Equal(3, header.GetProperty("format").GetInt32());
+        Assert.Equal(ProgramVersion.Text, header.GetProperty("version").GetString());
         Assert.Equal(7, header.GetProperty("seed").GetInt32());
         Assert.Equal(mock.Port, header.GetProperty("cluster").GetProperty("Port").GetInt32());
         Assert.Equal(

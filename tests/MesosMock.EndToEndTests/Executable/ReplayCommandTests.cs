@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using MesosMock.Simulation.Transfer;
 
 namespace MesosMock.EndToEndTests.Executable;
 
@@ -45,6 +46,31 @@ public sealed partial class ReplayCommandTests
         Assert.Contains(lines, line => line.Contains("\"command\":\"Watch\""));
         Assert.Contains("\"end\":true", lines[^1]);
         Assert.StartsWith($"{file.Path}:{accept + 1}: differs: Scheduler Accept", difference);
+
+        lines[0] = lines[0].Replace(
+            $"\"version\":\"{ProgramVersion.Text}\"", "\"version\":\"99.0.0\"");
+        await File.WriteAllLinesAsync(file.Path, lines);
+        var (ofOther, toItsEnd, _) = await MockCommand.RunAsync("replay", file.Path);
+
+        Assert.Equal(0, ofOther);
+        Assert.Equal(CommandsOf(output), CommandsOf(toItsEnd));
+        Assert.Contains(
+            $"; recorded by version 99.0.0; line {accept + 1} is the first that differs", toItsEnd);
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task The_replay_of_a_record_without_digests_says_what_it_could_compare()
+    {
+        var path = ReleasedFiles.PathOf("76fc905", "record.jsonl");
+
+        var (exitCode, output, _) = await MockCommand.RunAsync("replay", path);
+
+        Assert.Equal(0, exitCode);
+        Assert.StartsWith($"{path}: replayed to its end: ", output);
+        Assert.EndsWith(
+            "; recorded by version 0.12.0 or earlier; compared by count only, not by content; "
+                + "each line had as many effects as recorded\n",
+            output);
     }
 
     [LinuxFact(Linux.Processes)]

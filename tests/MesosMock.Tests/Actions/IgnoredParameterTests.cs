@@ -126,14 +126,4 @@ public sealed class IgnoredParameterTests
 
         Assert.Contains("flap_every has no effect with flap=1", Assert.Single(loaded.Warnings));
     }
-
-    [Fact]
-    public void The_answer_in_the_replay_of_an_older_record_stays_as_it_was()
-    {
-        var cluster = new TestCluster(TestCluster.Options() with { IsOfOlderRecord = true });
-
-        Assert.DoesNotContain("no effect", cluster.Act("fault add conn.reset flap_every=1s"));
-        Assert.DoesNotContain("no effect", cluster.Act("master failover --down 1m"));
-        Assert.DoesNotContain("no effect", cluster.Act("ratio set agent_interval=3s"));
-    }
 }

@@ -95,16 +95,13 @@ public sealed class WorkConditionTests
     }
 
     [Theory]
-    [InlineData(false, false, 1)]
-    [InlineData(true, false, 0)]
-    [InlineData(false, true, 0)]
-    public void Other_work_stands_in_only_for_a_real_task_or_in_an_old_record(
-        bool isReal, bool isOld, int missing)
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void Other_work_stands_in_only_for_a_real_task(bool isReal, int missing)
     {
         var cluster = new TestCluster(TestCluster.Options().KeepingTasksRunning() with
         {
             RunsTasks = isReal,
-            IsOfRecordUpTo9 = isOld,
             AgentPort = 5051,
             WorkDirectory = "/sandboxes",
         });

@@ -62,16 +62,4 @@ public sealed class TaskEndInFailoverTests
         Assert.DoesNotContain("recovered", during.End);
         Assert.Contains("recovered", after.End);
     }
-
-    [Fact]
-    public void The_record_of_a_release_still_finds_no_task_during_a_failover()
-    {
-        var cluster = TestCluster.Options(3).KeepingTasksRunning() with { IsOfRecordUpTo6 = true };
-        var run = new HandRun(new(), new MasterServerOptions { Cluster = cluster });
-        run.Act(Failover, 1);
-
-        var reply = run.Cluster.Apply(new Command.Act("tasks force all FAILED"));
-
-        Assert.Equal("there is no task", reply.Body);
-    }
 }

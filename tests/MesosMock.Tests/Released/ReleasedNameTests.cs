@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Timer = MesosMock.Simulation.Common.Timer;
 
 namespace MesosMock.Tests.Released;
@@ -94,26 +93,5 @@ public sealed class ReleasedNameTests
         ];
 
         Assert.Empty(released.Except(Enum.GetValues<JournalKind>().Select(JournalJson.NameOf)));
-    }
-
-    [Fact]
-    public void Journal_timers_keep_their_released_names()
-    {
-        string[] released =
-        [
-            "AgentEmulation", "CheckTimer", "Comeback", "CompletionTimer", "CycleTimer",
-            "DetectionTimer", "EarlyEnd", "FailoverTimer", "FaultTimer", "FilterExpiry",
-            "ForcedState", "GiveUpTimer", "HealthFlap", "HealthTimer", "InboxTimer",
-            "InverseOfferTimeout", "NextTaskStage", "OfferTimeout", "OperationResendTimer",
-            "Registration", "ReplaceTimer", "ResendTimer", "ResourceEmulation", "ReturnTimer",
-            "Reversion", "ReviveTimer", "ShutdownTimer", "StarvationEnd", "TaskKill", "Temporary",
-        ];
-
-        // A timer's name does not depend on the instance, so no timer has to be set up.
-        var names = typeof(Timer).Assembly.GetTypes()
-            .Where(type => type.IsSubclassOf(typeof(Timer)) && !type.IsAbstract)
-            .Select(type => ((Timer)RuntimeHelpers.GetUninitializedObject(type)).Name);
-
-        Assert.Empty(released.Except(names));
     }
 }

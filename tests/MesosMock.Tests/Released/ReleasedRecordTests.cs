@@ -4,63 +4,55 @@ namespace MesosMock.Tests.Released;
 /// bug report. The recording of failures uses every fault and every ratio of its release.</summary>
 public sealed class ReleasedRecordTests
 {
-    public static TheoryData<string> RecentReleases =>
-        [.. ReleasedFiles.All.SkipWhile(release => release != ReleasedFiles.Fifth).Skip(1)];
+    public static TheoryData<string> Records =>
+    [
+        .. from release in ReleasedFiles.All
+           from name in ReleasedFiles.NamesIn(release, "record")
+           select $"{release}/{name}",
+    ];
 
-    [SampledTheory(1)]
-    [MemberData(nameof(RecentReleases))]
-    public void A_recording_of_a_recent_release_replays_without_a_difference(string release)
+    [SampledTheory(4)]
+    [MemberData(nameof(Records))]
+    public void A_stored_record_replays_to_its_end(string path)
     {
-        var lines = ReleasedFiles.Read(release, "record.jsonl").TrimEnd().Split('\n');
+        var lines = File.ReadAllLines(Path.Combine(ReleasedFiles.Root, path));
 
-        var result = Run(release, "record.jsonl");
-
-        Assert.Null(result.Difference);
-        Assert.False(result.IsCutShort);
+        var result = Run(lines);
 
         // The first line is the header, and the last one marks the end.
         Assert.Equal(lines.Length - 2, result.Commands);
+        Assert.False(result.IsCutShort);
+        Assert.True(result.IsOfOtherVersion);
     }
 
-    /// <summary>The tasks of this recording have UUIDs, by which that release drew their failures.
-    /// Its <c>undo</c> has a journal number from before ratios had an entry.</summary>
     [Fact]
-    public void A_recording_with_random_task_ids_replays_with_the_draws_of_its_release()
+    public void A_record_of_format_2_is_compared_by_count_only()
     {
-        var result = Run(ReleasedFiles.Fifth, "record-of-random-ids.jsonl");
+        var result = Run(LinesOfFormat2());
 
+        Assert.False(result.HasDigests);
         Assert.Null(result.Difference);
-        Assert.True(result.IsOfOtherVersion);
-        Assert.False(result.IsCutShort);
     }
 
-    /// <summary>
-    /// Behaviour has been corrected since the release, so the records' own digests cannot match.
-    /// These are the digests of today's replay. Change one only together with
-    /// <c>RecordJson.BehaviourVersion</c>.
-    /// </summary>
-    [SampledTheory(1)]
-    [InlineData(ReleasedFiles.First, "record.jsonl", 143, 2, "21df7b64952e65c5")]
-    [InlineData(ReleasedFiles.First, "record-of-failures.jsonl", 93, 3, "e3cac07dca23bd3b")]
-    [InlineData(ReleasedFiles.Second, "record.jsonl", 99, 2, "066605ff1bb0f18a")]
-    [InlineData(ReleasedFiles.Third, "record.jsonl", 100, 66, "6b9b8f737137635f")]
-    [InlineData(ReleasedFiles.Fourth, "record.jsonl", 98, 61, "9b31b9fd23ae73a5")]
-    [InlineData(ReleasedFiles.Fifth, "record.jsonl", 95, 61, "914e6f70b259c58e")]
-    public void A_recording_of_an_older_release_replays_to_its_end_with_a_known_result(
-        string release, string file, long commands, int differentLine, string digest)
+    [Fact]
+    public void Another_count_in_a_record_of_format_2_is_a_difference_that_ends_nothing()
     {
-        var result = Run(release, file);
+        var lines = LinesOfFormat2();
+        lines[9] = lines[9].Replace("\"effects\":", "\"effects\":9", StringComparison.Ordinal);
 
-        Assert.True(result.IsOfOtherVersion);
-        Assert.False(result.IsCutShort);
-        Assert.Equal(commands, result.Commands);
-        Assert.Equal(differentLine, result.Difference?.Line);
-        Assert.Equal(digest, result.Digest);
+        var result = Run(lines);
+
+        Assert.Equal(9, result.Difference?.Line);
+        Assert.Equal(lines.Length - 2, result.Commands);
     }
 
-    private static ReplayResult Run(string release, string file)
+    private static string[] LinesOfFormat2() =>
+        File.ReadAllLines(ReleasedFiles.PathOf("76fc905", "record.jsonl"));
+
+    private static ReplayResult Run(string[] lines)
     {
-        using var record = File.OpenRead(ReleasedFiles.PathOf(release, file));
+        using var record =
+            new MemoryStream(System.Text.Encoding.UTF8.GetBytes(string.Join('\n', lines)));
         return Replay.Run(record);
     }
 }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text;
 using System.Text.Json;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -83,11 +84,10 @@ public sealed class CommandLogTests
             typeof(Command.Foretell), typeof(Command.Observe), typeof(Command.PrepareView),
             typeof(Command.Inherit), typeof(Command.AtDeposed), typeof(Command.ViewMaster),
         ]),
-        .. typeof(Effect).GetNestedTypes().Except(
-        [
-            typeof(Effect.Send), typeof(Effect.SendDamaged), typeof(Effect.Publish),
-            typeof(Effect.Snapshot),
-        ]),
+        .. typeof(Effect).GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)
+            .Where(type => type.IsSubclassOf(typeof(Effect.OfProcesses))),
+        typeof(Effect.Shape), typeof(Effect.Cut), typeof(Effect.EndStream),
+        typeof(Effect.EndExecutorStream), typeof(Effect.Listen),
     ];
 
     [Fact]

@@ -57,11 +57,7 @@ public sealed class RecordReaderTests
         using var whole = FileOf(string.Join('\n', Released()));
         var result = Replay.Run(record);
 
-        // Compares two replays with each other: both differ from the recording, since its release
-        // offered resources in another order.
-        var (now, expected) = (result.Difference!, Replay.Run(whole).Difference!);
-        Assert.Equal((expected.Line, expected.Command), (now.Line, now.Command));
-        Assert.Equal(expected.Now, now.Now);
+        Assert.Equal(Replay.Run(whole).Digest, result.Digest);
         Assert.False(result.IsCutShort);
     }
 
@@ -116,10 +112,21 @@ public sealed class RecordReaderTests
     }
 
     [Fact]
+    public void A_byte_that_is_not_UTF_8_before_the_end_is_refused_with_the_cause()
+    {
+        using var file = new MemoryStream(Encoding.Latin1.GetBytes(
+            $"{HeaderOf("{}")}\n{{{Act}{{\"Line\":\"ü\"}}}}\n"));
+
+        var error = Assert.Throws<RecordException>(() => Replay.Run(file));
+
+        Assert.Contains("UTF-8", error.Message);
+    }
+
+    [Fact]
     public void A_replay_that_differs_from_its_recording_reports_what_happens_instead()
     {
-        var lines = Released();
-        lines[3] = lines[3].Replace("\"digest\":\"", "\"digest\":\"x", StringComparison.Ordinal);
+        var lines = ReleasedFiles.Read("76fc905", "record.jsonl").Split('\n');
+        lines[3] = lines[3].Replace("\"effects\":", "\"effects\":9", StringComparison.Ordinal);
         using var record = FileOf(string.Join('\n', lines));
 
         var difference = Replay.Run(record).Difference;

@@ -92,17 +92,6 @@ public sealed class CheckOutageTests
         Assert.Equal(TaskState.Failed, story.Last.State);
     }
 
-    [Fact]
-    public void In_an_older_record_checks_go_on_and_their_updates_outlive_a_reboot()
-    {
-        var options = Options() with { IsOfRecordUpTo9 = true };
-        var story = Start(isGroup: true, task => WithHealthCheck(task, failures: 3), options);
-
-        Play(story, $"{Stop}; {Sicken}; 5s; {Reboot}; 20s");
-
-        Assert.Equal(2, UpdatesOf(story, TaskStatusReason.TaskHealthCheckStatusUpdated).Count());
-    }
-
     private static IEnumerable<TaskStatusInfo> UpdatesOf(TaskStory story, TaskStatusReason why) =>
         story.Framework.Updates.Where(one => one.Reason == why).DistinctBy(one => one.Uuid);
 

@@ -160,12 +160,7 @@ internal sealed class AddFault : ClusterAction
                 new(note, new SentenceFacts.OfField("mode", " does not limit this fault")));
         }
 
-        if (!options.IsOfOlderRecord)
-        {
-            var ignored = IgnoredParameters.Find(rule.Options, options);
-            text += string.Concat(ignored.Select(context.Remark));
-        }
-
-        return text;
+        var ignored = IgnoredParameters.Find(rule.Options, options);
+        return text + string.Concat(ignored.Select(context.Remark));
     }
 }

@@ -258,11 +258,6 @@ internal sealed class SetRatios : ClusterAction
     private static string DescribeIdle(List<SettingValue> changes, ActionContext context)
     {
         var simulator = context.Simulator;
-        if (simulator.Options.IsOfOlderRecord)
-        {
-            return "";
-        }
-
         var configured = EmulationValues.Of(simulator.Options);
         var changed = changes.Where(change => !HasValue(configured, change));
         var notes = IgnoredSettings.Find(

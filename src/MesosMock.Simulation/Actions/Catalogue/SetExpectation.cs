@@ -62,10 +62,8 @@ internal sealed class SetExpectation : ClusterAction
 
         simulator.Observers.OnExpectationChanged();
 
-        // The replay of a record compares the answers, so an older record gets the older one.
-        var namesImplied = hasSideEffect && !options.IsOfRecordUpTo8;
-        var consequence = namesImplied ? $", and so {TextOf(implied)}" : "";
-        context.Details.Expected = namesImplied ? [.. values, .. implied] : values;
+        var consequence = hasSideEffect ? $", and so {TextOf(implied)}" : "";
+        context.Details.Expected = hasSideEffect ? [.. values, .. implied] : values;
         return ActionOutcome.Done(TextOf(values) + consequence);
     }
 

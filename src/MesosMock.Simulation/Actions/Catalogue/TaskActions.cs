@@ -151,7 +151,7 @@ internal sealed class TaskAction(ActionInfo info)
             return unsent;
         }
 
-        if (context.Simulator.Reasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
+        if (TaskReasons.ComesFromMaster(state, context.Arguments.Reason(Reason))
             && RefuseIfAwaited(task) is { } awaited)
         {
             return awaited;
@@ -166,7 +166,7 @@ internal sealed class TaskAction(ActionInfo info)
     {
         var state = context.Arguments.State(State);
         var reason = context.Arguments.Reason(Reason);
-        var comesFromAgent = !context.Simulator.Reasons.ComesFromMaster(state, reason);
+        var comesFromAgent = !TaskReasons.ComesFromMaster(state, reason);
         var waitsForAgent = comesFromAgent && tasks.Any(task => !task.Agent.IsReachable);
         if (context.Arguments.Has(Rate) || context.Arguments.Has(After) || waitsForAgent)
         {

@@ -121,7 +121,7 @@ internal sealed class UndoAction : ClusterAction
         var simulator = context.Simulator;
         var isByNumber = context.Arguments.Has(Number) && !context.Arguments.Flag(IfLast);
         var targets = past.Result.Touched;
-        return isByNumber && !simulator.Options.IsOfRecordUpTo8 && targets.Count > 0
+        return isByNumber && targets.Count > 0
             && targets.All(target => target.Kind == TargetKind.Task && !Runs(target.Id));
 
         bool Runs(string id) => simulator.FrameworkTable.Known.Any(framework =>

@@ -148,7 +148,7 @@ internal sealed class HostProcesses(Simulator simulator)
             case Command.CheckDone done when _checks.TryGet(done.Number, out var check):
                 _checks.Remove(done.Number);
                 if (check.Task.Stage == TaskStage.Running
-                    && !simulator.TaskChecks.AwaitsAgent(check.Task))
+                    && !TaskChecks.AwaitsAgent(check.Task))
                 {
                     check.OnResult(done.Result);
                 }

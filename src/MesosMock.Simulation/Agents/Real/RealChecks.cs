@@ -63,7 +63,7 @@ internal sealed class RealCheck(ClusterTask task, CheckInfo check) : Timer
 {
     public override void Fire(Simulator simulator)
     {
-        if (simulator.TaskChecks.AwaitsAgent(task))
+        if (TaskChecks.AwaitsAgent(task))
         {
             return;
         }

@@ -139,10 +139,10 @@ internal sealed class WorkCensus
     }
 
     /// <summary>Nothing shows whether new work is the retry of a job, so it may stand for any lost
-    /// one. A real task may be a job, too. But <c>mail</c> does not replace the service <c>web</c>,
-    /// except in an old record, whose breakpoints must stop where they did.</summary>
+    /// one. A real task may be a job, too. But <c>mail</c> does not replace the service <c>web</c>.
+    /// </summary>
     private bool MayReplace(ClusterTask task, ClusterTask lost) =>
-        _simulator.Options is { RunsTasks: true } or { IsOfRecordUpTo9: true }
+        _simulator.Options.RunsTasks
         || !lost.KeepsRunning(_simulator)
         || WorkLikeness.MayBeSame(lost, task);
 
