@@ -176,7 +176,7 @@ internal sealed class Cluster
         _simulator.Actions.Check(lines);
 
     /// <summary>For each action line, what it would do; null where that is not certain.</summary>
-    internal IReadOnlyList<ActionSentence?> Forecast(IReadOnlyList<string> lines) =>
+    internal IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines) =>
         _simulator.Actions.Forecast(lines);
 
     private static CallReply Ok(ReplyContent content) => CallReply.Done with { Content = content };
@@ -239,8 +239,7 @@ internal sealed class Cluster
                 var reasons = FindRefusals(lines).Select(refusal => refusal?.Message);
                 return Ok(new ReplyContent.Checks([.. reasons]));
             case Command.Foretell { Lines: var lines }:
-                var forecasts = Forecast(lines).Select(forecast => forecast?.Text);
-                return Ok(new ReplyContent.Forecasts([.. forecasts]));
+                return Ok(new ReplyContent.Forecasts(Forecast(lines)));
             case Command.Act act:
                 return _simulator.Actions.Act(act.Line);
             default:

@@ -134,16 +134,17 @@ public sealed class ControlClient : IDisposable
     /// <returns>The reason for each line, in order; null if it would be accepted.</returns>
     public async Task<IReadOnlyList<string?>> CheckAsync(
         IEnumerable<string> lines, CancellationToken cancellationToken = default) =>
-        (await ExamineAsync(lines, cancellationToken).ConfigureAwait(false)).Reasons;
+        (await ExamineAsync(lines, isTyped: true, cancellationToken).ConfigureAwait(false)).Reasons;
 
     /// <summary>Returns the result of <see cref="CheckAsync"/>, plus a forecast of each line's
     /// effect.</summary>
     internal Task<LineChecks> ExamineAsync(
-        IEnumerable<string> lines, CancellationToken cancellationToken)
+        IEnumerable<string> lines, bool isTyped, CancellationToken cancellationToken)
     {
         var array = new JsonArray([.. lines.Select(line => (JsonNode)line)]);
         var body = new JsonObject { ["lines"] = array };
-        return CallAsync<LineChecks>("check", body, cancellationToken);
+        var route = isTyped ? "check" : "check?typed=false";
+        return CallAsync<LineChecks>(route, body, cancellationToken);
     }
 
     /// <summary>Lists the <c>grade</c> checks for a framework, if one is given, and the check runs

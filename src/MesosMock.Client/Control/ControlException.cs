@@ -22,9 +22,6 @@ public sealed class ControlException : Exception
     /// empty.</summary>
     public IReadOnlyList<string> Nearest { get; }
 
-    /// <summary>The message in the console's words; null if the mock has sent none.</summary>
-    internal string? ShownMessage { get; init; }
-
     /// <summary>The name of what helps, for which the console has a key; null for none.</summary>
     internal string? ShownRemedy { get; init; }
 }

@@ -69,7 +69,6 @@ internal sealed record ControlResponse(int Status, string Text, string? Denial)
         (_, { Nearest: null }) when Status >= 500 => null,
         (_, { Error: { } message } error) => new(Status, message, error.Nearest ?? [])
         {
-            ShownMessage = error.ShownError,
             ShownRemedy = error.ShownRemedy,
         },
         _ => null,
@@ -113,18 +112,13 @@ internal sealed record ControlError(
     string? Error,
     IReadOnlyList<string>? Nearest,
     string? ControlUrl,
-    string? ShownError,
     string? ShownRemedy);
 
 /// <summary>The answer of <c>/check</c>: one item for each action line.</summary>
 /// <param name="Reasons">Why the line would be refused; null if it would not.</param>
 /// <param name="Forecasts">What each line would do.</param>
-/// <param name="ShownReasons">The reasons in the console's words.</param>
-/// <param name="ShownForecasts">The same for the forecasts.</param>
 /// <param name="ShownRemedies">What helps after each refusal.</param>
 internal sealed record LineChecks(
     IReadOnlyList<string?> Reasons,
     IReadOnlyList<string?> Forecasts,
-    IReadOnlyList<string?> ShownReasons,
-    IReadOnlyList<string?> ShownForecasts,
     IReadOnlyList<string?> ShownRemedies);

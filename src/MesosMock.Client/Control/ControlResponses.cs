@@ -22,10 +22,6 @@ public sealed record ActionReport
     /// <value>Null for no such reason.</value>
     public string? Warning { get; init; }
 
-    /// <summary>The effect in the console's words.</summary>
-    [JsonInclude]
-    internal string? ShownEffect { get; init; }
-
     /// <summary>The targets that the action affected, in a defined order.</summary>
     public IReadOnlyList<ActionTarget> Touched { get; init; } = [];
 

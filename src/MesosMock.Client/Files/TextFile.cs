@@ -10,7 +10,7 @@ internal static class TextFile
     /// <summary>What a reader returns in place of a broken character of UTF-16.</summary>
     public const char Replacement = '\uFFFD';
 
-    private const string Fix = "save the file as UTF-8";
+    public const string Fix = "save the file as UTF-8";
 
     // A reader stays strict after the mark of UTF-8 only if its encoding has that mark, too.
     private static readonly UTF8Encoding StrictUtf8 =
@@ -86,7 +86,7 @@ internal static class TextFile
 
     /// <summary>Later null characters are allowed: they separate the words of /proc/PID/cmdline.
     /// </summary>
-    private static string? FindEarlyNull(string text) => text is ['\0', ..] or [_, '\0', ..]
+    public static string? FindEarlyNull(string text) => text is ['\0', ..] or [_, '\0', ..]
         ? $"line 1 has a null character, as in UTF-16 without a byte order mark; {Fix}"
         : null;
 

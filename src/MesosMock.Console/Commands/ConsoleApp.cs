@@ -308,8 +308,9 @@ internal sealed class ConsoleApp
 
     private void ShowResult(Intent.Act act, ActionResult result)
     {
-        var answer = Context.Heal.OnResult(act, result.Sequence)
-            ?? ActionText.AnswerOf(result, act.IsTyped);
+        // A user who types lines may want to type the number of the rule next.
+        var rule = act.IsTyped && result.Facts.RuleAdded is { } number ? $" (fault {number})" : "";
+        var answer = Context.Heal.OnResult(act, result.Sequence) ?? result.Effect + rule;
         var remark = Context.Remark.Length > 0 ? $"{Context.Remark} · " : "";
         var text = result.Warning is { } warning
             ? $"{ThemeMarks.Changing} {ShortId.Words(warning)}"

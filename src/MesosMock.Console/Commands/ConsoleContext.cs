@@ -147,13 +147,13 @@ internal sealed class ConsoleContext(TimeProvider time)
         {
             Remedy.EndFailure => GlobalKeys.ActiveChanges,
             Remedy.ListActive when View is { ActiveChanges.Count: > 0 } => GlobalKeys.ActiveChanges,
-            Remedy.AllowEndedTasks => "chaos",
+            Remedy.AllowEndedTasks when !isTyped => "chaos",
             Remedy.ResumeTime => "pause",
             _ => null,
         };
         var key = binding is null ? null : FindKey(binding, PaneBindings());
-        var help = key is null ? "" : $"; {SentenceText.OfRemedy(remedy, key)}";
-        Refuse(SentenceText.Of(refusal, isTyped) + help);
+        var help = key is null ? "" : $"; {ActionText.OfRemedy(remedy, key)}";
+        Refuse(refusal.MessageFor(isTyped) + help);
     }
 
     /// <inheritdoc cref="ViewLabels.Of"/>
@@ -379,8 +379,8 @@ internal sealed class ConsoleContext(TimeProvider time)
             }
         }
 
-        void ShowEffect(IReadOnlyList<ActionSentence?> effects) =>
-            question.Effect = ShortId.Words(SentenceText.Of(effects)[0] ?? "");
+        void ShowEffect(IReadOnlyList<string?> effects) =>
+            question.Effect = ShortId.Words(effects[0] ?? "");
     }
 
     private Question CreateFinalQuestion(
@@ -417,15 +417,15 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     private static void SetReasons(Choice[] choices, IReadOnlyList<ActionRefusal?> refusals)
     {
-        foreach (var (choice, reason) in choices.Zip(SentenceText.Of(refusals)))
+        foreach (var (choice, refusal) in choices.Zip(refusals))
         {
-            choice.Reason = ShortNames.Of(reason ?? "");
+            choice.Reason = ShortNames.Of(refusal?.MessageFor(isTyped: false) ?? "");
         }
     }
 
-    private static void SetEffects(MenuEntry[] entries, IReadOnlyList<ActionSentence?> effects)
+    private static void SetEffects(MenuEntry[] entries, IReadOnlyList<string?> effects)
     {
-        foreach (var (entry, effect) in entries.Zip(SentenceText.Of(effects)))
+        foreach (var (entry, effect) in entries.Zip(effects))
         {
             entry.Effect = ShortId.Words(effect ?? "");
         }

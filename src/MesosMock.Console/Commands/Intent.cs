@@ -18,7 +18,7 @@ internal abstract record Intent
     public sealed record Check(
         IReadOnlyList<string> Lines,
         Action<IReadOnlyList<ActionRefusal?>> TakeRefusals,
-        Action<IReadOnlyList<ActionSentence?>>? TakeEffects = null) : Intent;
+        Action<IReadOnlyList<string?>>? TakeEffects = null) : Intent;
 
     /// <summary>Read a real task's output; null if the task has no sandbox.</summary>
     public sealed record ReadOutput(TaskView Task, Action<TaskOutput?> Take) : Intent;

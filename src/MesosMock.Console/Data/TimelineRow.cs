@@ -71,7 +71,7 @@ internal sealed class TimelineRow(JournalEntry entry)
         var summary = note.Content as ActionSummary;
         var hit = summary?.Facts.Tasks ?? [];
         _hit = [.. hit.Take(EntriesMax).Select(task => task.Label)];
-        _answer = summary?.ScreenText is { } answer ? $"{sign} {answer}" : null;
+        _answer = $"{sign} {effect.Text}";
         OnChange();
         return true;
     }

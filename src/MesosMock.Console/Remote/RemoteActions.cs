@@ -10,18 +10,16 @@ namespace MesosMock.Console.Remote;
 /// <param name="address">Its address, for messages.</param>
 internal sealed class RemoteActions(ControlClient control, RemoteAddress address)
 {
-    public IReadOnlyList<string> Known { get; set; } = [];
-
     /// <summary>Runs an action line on the remote mock. If the mock does not answer, a refusal
-    /// says so. The sentences of an older mock are shown as they come.</summary>
+    /// says so.</summary>
     public async Task<CallReply> ActAsync(
         string line, bool isTyped, CancellationToken cancellation)
     {
         try
         {
             var running = isTyped
-                ? control.ActAsync(Spell(line), cancellation)
-                : control.ActForKeyAsync(Spell(line), cancellation);
+                ? control.ActAsync(line, cancellation)
+                : control.ActForKeyAsync(line, cancellation);
             var report = await running.ConfigureAwait(false);
             if (report.Sequence <= 0)
             {
@@ -39,7 +37,7 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
                 report.UndoAction)
             {
                 Warning = report.Warning,
-                Answer = report.ShownEffect ?? report.Effect,
+                Facts = new() { RuleAdded = report.FaultNumber },
             };
             return new(200, result.Effect, new ReplyContent.Action(result));
         }
@@ -54,22 +52,20 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
     {
         try
         {
-            string[] spelled = [.. lines.Select(Spell)];
-            var checks =
-                await control.ExamineAsync(spelled, cancellation).ConfigureAwait(false);
+            var checks = await control.ExamineAsync(lines, isTyped: false, cancellation)
+                .ConfigureAwait(false);
             if (checks.Reasons is null)
             {
                 throw new JsonException("no reasons");
             }
 
-            var forecasts = checks.Forecasts ?? new string?[lines.Count];
             return new(
                 [.. checks.Reasons.Select((reason, i) => RefusalOf(reason, i, checks))],
-                [.. forecasts.Select((text, i) => ReadSentence(text, checks.ShownForecasts, i))]);
+                checks.Forecasts);
         }
         catch (Exception error) when (RefusalOf(error, cancellation) is { } refusal)
         {
-            return new([.. lines.Select(_ => refusal)], new ActionSentence?[lines.Count]);
+            return new([.. lines.Select(_ => refusal)], new string?[lines.Count]);
         }
     }
 
@@ -89,35 +85,23 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
         }
     }
 
-    // A newer mock may send values that this console does not know.
     private static T ParseEnum<T>(string word)
         where T : struct, Enum =>
         Enum.TryParse<T>(word, ignoreCase: true, out var value) ? value : default;
 
     private static ActionRefusal? RefusalOf(string? reason, int place, LineChecks checks)
     {
-        if (ReadSentence(reason, checks.ShownReasons, place) is not { } sentence)
-        {
-            return null;
-        }
-
-        var remedy = ParseEnum<Remedy>(checks.ShownRemedies?.ElementAtOrDefault(place) ?? "");
-        return ActionRefusal.FromReason(sentence with { Remedy = remedy });
+        var remedy = ParseEnum<Remedy>(checks.ShownRemedies[place] ?? "");
+        return reason is null ? null : ActionRefusal.FromReason(new(reason) { Remedy = remedy });
     }
-
-    private static ActionSentence? ReadSentence(
-        string? text, IReadOnlyList<string?>? shown, int place) => text is null
-            ? null
-            : new(text, new SentenceFacts.Received(shown?.ElementAtOrDefault(place) ?? text));
 
     private ActionRefusal? RefusalOf(Exception error, CancellationToken cancellation)
     {
         if (error is ControlException refused)
         {
-            var facts = new SentenceFacts.Received(refused.ShownMessage ?? refused.Message);
             return new ActionRefusal(refused.Status, refused.Message, refused.Nearest)
             {
-                Sentence = new(refused.Message, facts)
+                Sentence = new(refused.Message)
                 {
                     Remedy = ParseEnum<Remedy>(refused.ShownRemedy ?? ""),
                 },
@@ -133,12 +117,8 @@ internal sealed class RemoteActions(ControlClient control, RemoteAddress address
 
         return null;
     }
-
-    /// <summary>An older mock knows <c>heal</c> by another name.</summary>
-    private string Spell(string line) =>
-        line == HealAllAction.Name && !Known.Contains(line) ? HealAllAction.ReleasedName : line;
 }
 
 /// <summary>The refusal and the forecast of each checked line.</summary>
 internal sealed record RemoteLineChecks(
-    IReadOnlyList<ActionRefusal?> Refusals, IReadOnlyList<ActionSentence?> Forecasts);
+    IReadOnlyList<ActionRefusal?> Refusals, IReadOnlyList<string?> Forecasts);

@@ -7,7 +7,7 @@ namespace MesosMock.Console.Remote;
 /// After a connection error it reconnects with exponential backoff and keeps the last
 /// snapshot.</summary>
 internal sealed class RemoteCluster
-    : IClusterConsole, IScreenActions, ITaskOutputs, IOfferDescriptions, IAsyncDisposable
+    : IClusterConsole, ITaskOutputs, IOfferDescriptions, IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan FreshClusterTime = TimeSpan.FromMilliseconds(300);
@@ -96,15 +96,11 @@ internal sealed class RemoteCluster
         }
     }
 
-    public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        FindRefusals(lines, all => take([.. all.Select(one => one?.Message)]));
-
     public void FindRefusals(
         IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
         Post(() => _actions.CheckAsync(lines, _stop.Token), all => take(all.Refusals));
 
-    public void Forecast(
-        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take) =>
+    public void Forecast(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
         Post(() => _actions.CheckAsync(lines, _stop.Token), all => take(all.Forecasts));
 
     public void Act(string line, Action<CallReply> take) =>
@@ -198,7 +194,7 @@ internal sealed class RemoteCluster
             // that connection, the user can still end a later certificate fault.
             if (_address.IsHttps)
             {
-                Check([], _ => { });
+                FindRefusals([], _ => { });
             }
 
             while (true)

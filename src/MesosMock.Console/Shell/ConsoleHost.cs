@@ -550,17 +550,17 @@ internal sealed class ConsoleHost : IDisposable
 
     private void Check(Intent.Check check)
     {
-        if (_cluster is not IScreenActions actions)
+        if (_cluster is null)
         {
             var refusal = ActionRefusal.Impossible(NotStarted);
             check.TakeRefusals([.. check.Lines.Select(_ => refusal)]);
             return;
         }
 
-        actions.FindRefusals(check.Lines, OnConsoleThread(check.TakeRefusals));
+        _cluster.FindRefusals(check.Lines, OnConsoleThread(check.TakeRefusals));
         if (check.TakeEffects is { } take)
         {
-            actions.Forecast(check.Lines, OnConsoleThread(take));
+            _cluster.Forecast(check.Lines, OnConsoleThread(take));
         }
     }
 
@@ -573,13 +573,13 @@ internal sealed class ConsoleHost : IDisposable
         }
 
         var take = OnConsoleThread<CallReply>(ShowReply);
-        if (!act.IsTyped && _cluster is IScreenActions actions)
+        if (act.IsTyped)
         {
-            actions.ActForKey(act.Line, take);
+            _cluster.Act(act.Line, take);
         }
         else
         {
-            _cluster.Act(act.Line, take);
+            _cluster.ActForKey(act.Line, take);
         }
 
         void ShowReply(CallReply reply)

@@ -46,7 +46,7 @@ internal sealed class ActionHandlers(EndpointServices services)
         return reply.Content switch
         {
             ReplyContent.Action { Result: var result } =>
-                ControlAnswer.Create(json => Write(result, isTyped, json), reply.Status),
+                ControlAnswer.Create(json => Write(result, json), reply.Status),
             ReplyContent.Refusal { Reason: var refusal } => ControlAnswer.Refuse(refusal, isTyped),
             _ => ControlAnswer.Refuse(reply.Status, reply.Body),
         };
@@ -73,20 +73,21 @@ internal sealed class ActionHandlers(EndpointServices services)
         var refusals = given
             .Zip(reasons, (line, reason) => RefuseIfForbidden(line) ?? reason)
             .ToList();
+        var isTyped = IsTyped(context);
+        var messages = refusals.ConvertAll(refusal => refusal?.MessageFor(isTyped));
         return ControlAnswer.Create(json =>
         {
-            json.WriteStrings("reasons", refusals.Select(refusal => refusal?.Message));
+            json.WriteStrings("reasons", messages);
             WriteStatuses(refusals, json);
-            json.WriteStrings("forecasts", forecasts.Select(forecast => forecast?.Text));
-            json.WriteStrings("shown_reasons", SentenceText.Of(refusals));
+            json.WriteStrings("forecasts", forecasts);
+            json.WriteStrings("shown_reasons", messages);
             json.WriteStrings("shown_remedies", refusals.Select(ControlAnswer.RemedyOf));
-            json.WriteStrings("shown_forecasts", SentenceText.Of(forecasts));
+            json.WriteStrings("shown_forecasts", forecasts);
             json.WriteStrings("shown_titles", titles);
             json.WriteStrings("shown_warnings", given.Select(FindWarning));
         });
     }
 
-    // An older mock would refuse a member of the body, but ignores the query.
     private static bool IsTyped(HttpContext context) => context.Request.Query["typed"] != "false";
 
     private static string? FindWarning(string line) =>
@@ -135,7 +136,7 @@ internal sealed class ActionHandlers(EndpointServices services)
 
         var kept = isReset ? string.Join(". ", services.End.Kept) : "";
         return kept is not "" && reply.Content is ReplyContent.Action { Result: var result }
-            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, isTyped, json))
+            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, json))
             : AnswerOf(reply, isTyped);
     }
 
@@ -173,7 +174,7 @@ internal sealed class ActionHandlers(EndpointServices services)
     }
 
     private static void WriteCatalogue(Utf8JsonWriter json) =>
-        json.WriteObjects("actions", ActionCatalogue.InfosWithAliases, info => Write(info, json));
+        json.WriteObjects("actions", ActionCatalogue.Infos, info => Write(info, json));
 
     /// <returns>What is wrong with the request; null if nothing is.</returns>
     private static string? ReadLine(JsonElement request, out string line)
@@ -213,7 +214,7 @@ internal sealed class ActionHandlers(EndpointServices services)
         return null;
     }
 
-    private static void Write(ActionResult result, bool isTyped, Utf8JsonWriter json)
+    private static void Write(ActionResult result, Utf8JsonWriter json)
     {
         json.WriteNumber("seq"u8, result.Sequence);
         json.WriteString("action"u8, result.Line);
@@ -235,7 +236,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             json.WriteString("warning"u8, warning);
         }
 
-        json.WriteString("shown_effect"u8, ActionText.AnswerOf(result, isTyped));
+        json.WriteString("shown_effect"u8, result.Effect);
     }
 
     private static void Write(ActionInfo info, Utf8JsonWriter json)

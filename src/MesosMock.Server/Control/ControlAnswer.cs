@@ -26,15 +26,16 @@ internal sealed record ControlAnswer(int Status, ReadOnlyMemory<byte> Body)
         int status, string error, IReadOnlyList<string>? nearest = null) =>
         Create(json => WriteError(error, nearest ?? [], json), status);
 
-    /// <summary>The cluster's refusal of an action, also in the words of the screen.</summary>
+    /// <summary>The cluster's refusal of an action.</summary>
     public static ControlAnswer Refuse(ActionRefusal refusal, bool isTyped)
     {
         return Create(WriteMembers, refusal.Status);
 
         void WriteMembers(Utf8JsonWriter json)
         {
-            WriteError(refusal.Message, refusal.Nearest, json);
-            json.WriteString("shown_error"u8, SentenceText.Of(refusal, isTyped));
+            var message = refusal.MessageFor(isTyped);
+            WriteError(message, refusal.Nearest, json);
+            json.WriteString("shown_error"u8, message);
             if (RemedyOf(refusal) is { } remedy)
             {
                 json.WriteString("shown_remedy"u8, remedy);

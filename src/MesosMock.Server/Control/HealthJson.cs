@@ -9,10 +9,9 @@ internal static class HealthJson
     public const string Member = "health";
 
     /// <summary>Writes the members of one framework's object.</summary>
-    public static void Write(
-        FrameworkHealth health, ClusterView view, Utf8JsonWriter json, bool isForPage = false)
+    public static void Write(FrameworkHealth health, ClusterView view, Utf8JsonWriter json)
     {
-        var text = isForPage ? HealthText.Of(health, view) : ReleasedSentences.Of(health, view);
+        var text = HealthText.Of(health, view);
         var hasProblem = health.State > HealthState.Steady;
         json.WriteString("framework_id"u8, health.Id.Value);
         json.WriteString("name"u8, StorySteps.Keep(health.Name));
@@ -24,8 +23,7 @@ internal static class HealthJson
         json.WriteNumberOrNull("time_left", SecondsOf(health.TimeLeft));
         json.WriteNumberOrNull("recovered_in", SecondsOf(health.RecoveredIn));
         json.WriteStrings("copies", health.Copies.Select(copy => copy.Task.Value));
-        json.WriteString(
-            "jobs"u8, health.Jobs is { } jobs ? JobsJson.TextOf(jobs, isForPage) : null);
+        json.WriteString("jobs"u8, health.Jobs is { } jobs ? JobsText.Of(jobs) : null);
         json.WriteString("silence"u8, HealthText.SilenceWithActionOf(health));
     }
 

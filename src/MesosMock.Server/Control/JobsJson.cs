@@ -8,11 +8,8 @@ internal static class JobsJson
 {
     public const string Member = "jobs";
 
-    public static string TextOf(JobsView jobs, bool isForPage) =>
-        isForPage ? JobsText.Of(jobs) : ReleasedSentences.Of(jobs);
-
     /// <summary>Writes the member <c>jobs</c>, which is null without an account.</summary>
-    public static void Write(JobsView? jobs, Utf8JsonWriter json, bool isForPage = false)
+    public static void Write(JobsView? jobs, Utf8JsonWriter json)
     {
         if (jobs is null)
         {
@@ -21,7 +18,7 @@ internal static class JobsJson
         }
 
         json.WriteStartObject(Member);
-        json.WriteString("text"u8, TextOf(jobs, isForPage));
+        json.WriteString("text"u8, JobsText.Of(jobs));
         json.WriteBoolean("alike"u8, jobs.AreAlike);
         WriteCount("finished", jobs.Finished);
         WriteCount("retried", jobs.Retried);

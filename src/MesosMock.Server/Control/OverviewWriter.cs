@@ -63,9 +63,9 @@ internal sealed class OverviewWriter(
         state.Write("waits");
         json.WriteObjects(StateWriter.NoOffers, notes, Write);
         WriteCounts();
-        JobsJson.Write(tested?.Jobs, json, isForPage: true);
+        JobsJson.Write(tested?.Jobs, json);
         json.WriteObjects(
-            HealthJson.Member, Health, one => HealthJson.Write(one, view, json, isForPage: true));
+            HealthJson.Member, Health, one => HealthJson.Write(one, view, json));
         WriteAgents();
         WriteTasks();
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);
@@ -110,8 +110,8 @@ internal sealed class OverviewWriter(
     private static string TextOf(in JournalEntry entry) => entry switch
     {
         { EventType: EventType.Update } => JournalTexts.OfUpdate(entry),
-        { Content: ActionSummary { ScreenText: { } text } action } =>
-            action.IsRefusal ? $"refused: {text}" : text,
+        { Content: ActionSummary action } =>
+            action.IsRefusal ? $"refused: {action.Text}" : action.Text,
         _ => entry.Text,
     };
 

@@ -113,7 +113,7 @@ internal sealed class StateHandlers(EndpointServices services)
     {
         var pairsMax = parts is [_] ? OfferReasons.PairsMax : OfferReasons.WatchedPairsMax;
         return services.Loop.ReadAsync(
-            cluster => new OfferReasons(cluster.Simulator) { HasReleasedWords = true }
+            cluster => new OfferReasons(cluster.Simulator)
                 .OfAllFrameworks(pairsMax));
     }
 

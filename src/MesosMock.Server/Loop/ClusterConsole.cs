@@ -2,7 +2,7 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>Gives a console in this process access to the cluster loop.</summary>
 internal sealed class ClusterConsole(ClusterLoop loop)
-    : IClusterConsole, IScreenActions, ITaskOutputs, IOfferDescriptions
+    : IClusterConsole, ITaskOutputs, IOfferDescriptions
 {
     private readonly Lock _lock = new();
     private Task _lastPost = Task.CompletedTask;
@@ -15,18 +15,11 @@ internal sealed class ClusterConsole(ClusterLoop loop)
         Post(() => loop.TakeConsoleViewAsync(described), take);
     }
 
-    public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        FindRefusals(lines, all => take([.. all.Select(one => one?.Message)]));
-
-    public void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-        Forecast(lines, all => take([.. all.Select(one => one?.Text)]));
-
     public void FindRefusals(
         IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
         Post(() => loop.ReadAsync(cluster => cluster.FindRefusals(lines)), take);
 
-    public void Forecast(
-        IReadOnlyList<string> lines, Action<IReadOnlyList<ActionSentence?>> take) =>
+    public void Forecast(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
         Post(() => loop.ReadAsync(cluster => cluster.Forecast(lines)), take);
 
     public void Act(string line, Action<CallReply> take) => Apply(new Command.Act(line), take);

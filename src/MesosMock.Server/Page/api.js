@@ -66,7 +66,7 @@ async function call(path, request) {
   try {
     const body = JSON.parse(text);
     if (response.ok) return { status, body };
-    return { status, error: body.shown_error ?? body.error ?? `HTTP ${status}` };
+    return { status, error: body.error ?? `HTTP ${status}` };
   } catch {
     // Refusals of the master and of proxies are no JSON.
     return { status, error: text.slice(0, 400) || `HTTP ${status}` };

@@ -148,10 +148,11 @@ async function act(line, request = {}) {
   isActing = true;
   try {
     if (!await mayRun(line, request)) return false;
-    const route = request.isTyped ? "actions" : "actions?typed=false";
+    const route = `actions${queryOf(request)}`;
     const { status, body, error, isLost } = await call(route, { action: line });
     if (body) {
-      showResult("good", line, request, `Done: ${body.shown_effect ?? body.effect}`);
+      const rule = request.isTyped && body.fault ? ` (fault ${body.fault})` : "";
+      showResult("good", line, request, `Done: ${body.effect}${rule}`);
     } else if (isLost) {
       showResult("warn", line, request, `${error} The action may or may not have run.`);
     } else {
@@ -165,6 +166,10 @@ async function act(line, request = {}) {
   }
 }
 
+function queryOf(request) {
+  return request.isTyped ? "" : "?typed=false";
+}
+
 /** Asks first if the action is final or a reset, or if the catalogue of actions is missing. */
 async function mayRun(line, request) {
   const { warning, isTyped } = request;
@@ -173,17 +178,17 @@ async function mayRun(line, request) {
   const isFinal = action?.danger === "final" || action?.name === RESET;
   if (catalogue.length > 0 && !isFinal && !warning) return true;
 
-  const { body, error } = await call("check", { lines: [line] });
-  const refusal = error ?? (body.shown_reasons ?? body.reasons)[0];
+  const { body, error } = await call(`check${queryOf(request)}`, { lines: [line] });
+  const refusal = error ?? body.reasons[0];
   if (refusal) {
     showRefusal(line, request, refusal, body?.statuses[0]);
     return false;
   }
 
-  const [shown] = body.shown_forecasts ?? body.forecasts;
+  const [shown] = body.forecasts;
   const forecast = shown ? `This ${shown}.` : action?.help;
-  const title = isTyped ? line : body.shown_titles?.[0] ?? line;
-  return ask(title, [warning, forecast, body.shown_warnings?.[0]].filter(Boolean).join(" "));
+  const title = isTyped ? line : body.shown_titles[0] ?? line;
+  return ask(title, [warning, forecast, body.shown_warnings[0]].filter(Boolean).join(" "));
 }
 
 function ask(title, text) {

@@ -1,6 +1,7 @@
 using System.Reflection;
 using System.Text;
 using System.Text.Json;
+using MesosMock.Client.Files;
 using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Server.Recording;
@@ -25,7 +26,7 @@ internal sealed class RecordReader : IDisposable
     public RecordReader(Stream file)
     {
         _bytes = new(file, LineMax);
-        _lines = new(_bytes, new UTF8Encoding(true, throwOnInvalidBytes: true));
+        _lines = TextFile.Open(_bytes);
     }
 
     /// <summary>The version of the program that wrote the record; null if the record does not
@@ -39,6 +40,11 @@ internal sealed class RecordReader : IDisposable
         if (ReadText() is not { } text)
         {
             throw new RecordException(1, "the file is empty");
+        }
+
+        if (TextFile.FindEarlyNull(text) is { } problem)
+        {
+            throw new RecordException(1, problem);
         }
 
         return TranslateErrors<(ClusterOptions, Instant)>(() =>
@@ -112,7 +118,7 @@ internal sealed class RecordReader : IDisposable
         }
         catch (DecoderFallbackException)
         {
-            throw new RecordException(_lineNumber, "is not UTF-8");
+            throw new RecordException(_lineNumber, $"it is not UTF-8; {TextFile.Fix}");
         }
         catch (InvalidDataException error)
         {

@@ -35,22 +35,16 @@ internal static class ActionCatalogue
         .. MessageActions.All,
         .. ClusterActions.All,
         .. BreakActions.All,
-        HealAllAction.Current,
+        new HealAllAction(),
         new UndoAction(),
     ];
 
-    private static readonly Dictionary<string, ClusterAction> ByName = Actions
-        .Append(HealAllAction.Released)
-        .ToDictionary(action => action.Info.Name, StringComparer.Ordinal);
+    private static readonly Dictionary<string, ClusterAction> ByName =
+        Actions.ToDictionary(action => action.Info.Name, StringComparer.Ordinal);
 
     /// <summary>All actions of the catalogue, in the order in which they are shown.</summary>
     public static IReadOnlyList<ActionInfo> Infos { get; } =
         [.. Actions.Select(action => action.Info)];
-
-    /// <summary>All actions of the catalogue, including older aliases, which programs look for but
-    /// users are not shown.</summary>
-    internal static IReadOnlyList<ActionInfo> InfosWithAliases { get; } =
-        [.. Infos, HealAllAction.Released.Info];
 
     /// <summary>Finds the catalogue's action that a line of the action language names.</summary>
     /// <param name="line">A line of the action language; it is not run.</param>
@@ -63,7 +57,7 @@ internal static class ActionCatalogue
         return parsed?.Action.Info;
     }
 
-    internal static ClusterAction? Find(string name) => ByName.GetValueOrDefault(name);
+    public static ClusterAction? Find(string name) => ByName.GetValueOrDefault(name);
 
     private static bool MayHitMany(ParsedAction parsed)
     {
@@ -119,66 +113,66 @@ internal sealed record ActionInfo(string Name, string Title, string Help)
 
     /// <summary>What the action is for, such as a failure or a repair. Every action of the
     /// catalogue must set it.</summary>
-    internal ActionRole Role { get; init; }
+    public ActionRole Role { get; init; }
 
     /// <summary>Whether the action can take all tasks of its agents at once.</summary>
-    internal bool FailsAgents
+    public bool FailsAgents
     {
         get => field || Role == ActionRole.AgentFailure;
         init;
     }
 
     /// <summary>Whether the action can disturb a framework, or help it.</summary>
-    internal bool HasStory => Role is ActionRole.Failure or ActionRole.AgentFailure
+    public bool HasStory => Role is ActionRole.Failure or ActionRole.AgentFailure
         or ActionRole.Repair or ActionRole.Adjustment or ActionRole.HeldMessage;
 
     /// <summary>Says which parameter of a line has no effect beside the others, before the action
     /// runs; null for none.</summary>
-    internal Func<ActionContext, ActionSentence?> DescribeIgnored { get; init; } = _ => null;
+    public Func<ActionContext, ActionSentence?> DescribeIgnored { get; init; } = _ => null;
 
     /// <summary>Whether the cluster stays changed, so that later stories depend on it.</summary>
-    internal bool IsPermanent { get; init; }
+    public bool IsPermanent { get; init; }
 
     /// <summary>Whether a grading check uses the action only to restore the cluster's
     /// capacity.</summary>
-    internal bool RestoresCapacity { get; init; }
+    public bool RestoresCapacity { get; init; }
 
     /// <summary>Whether the action only keeps resources out of offers, which a framework does not
     /// notice until it needs some.</summary>
-    internal bool WithholdsOffers { get; init; }
+    public bool WithholdsOffers { get; init; }
 
     /// <summary>Whether the action's agents return by themselves, also if the line names no time
     /// for that.</summary>
-    internal bool ReturnsByDefault { get; init; }
+    public bool ReturnsByDefault { get; init; }
 
     /// <summary>Whether the action only schedules a window in which its agents are down.</summary>
-    internal bool SchedulesOutage { get; init; }
+    public bool SchedulesOutage { get; init; }
 
     /// <summary>Whether the action only stops the cluster for inspection, or resumes it.</summary>
-    internal bool IsDebugging { get; init; }
+    public bool IsDebugging { get; init; }
 
     /// <summary>Whether the chaos menu lists the action under "more".</summary>
-    internal bool IsRare { get; init; }
+    public bool IsRare { get; init; }
 
     /// <summary>Whether the console's menu lists the action. If false, only the control API still
     /// lists its shortcut key.</summary>
-    internal bool IsInMenu { get; init; } = true;
+    public bool IsInMenu { get; init; } = true;
 
     /// <summary>The feature that the running mock must have for menus to list the action.</summary>
-    internal RunFeature Needs { get; init; }
+    public RunFeature Needs { get; init; }
 
     /// <summary>Common industry terms for the action, separated by commas.</summary>
-    internal string Keywords { get; init; } = "";
+    public string Keywords { get; init; } = "";
 
     /// <summary>The arguments that a search in the console proposes for the action; empty if the
     /// defaults will do.</summary>
-    internal string Example { get; init; } = "";
+    public string Example { get; init; } = "";
 
     /// <summary>Named failures that the action causes with certain arguments.</summary>
-    internal IReadOnlyList<ActionCase> Cases { get; init; } = [];
+    public IReadOnlyList<ActionCase> Cases { get; init; } = [];
 
     /// <summary>The first word of the name, such as <c>agents</c> or <c>undo</c>.</summary>
-    internal string Noun => Name.Split(' ')[0];
+    public string Noun => Name.Split(' ')[0];
 
     /// <summary>Whether the action accepts targets of a kind.</summary>
     public bool Takes(TargetKind? kind) =>
@@ -212,7 +206,7 @@ internal abstract class ClusterAction
     /// What the action would do now, in a few words such as <c>restarts S2: 4 tasks run on</c>;
     /// null if that is uncertain, or it would be refused. Changes nothing and makes no random draw.
     /// </summary>
-    public virtual ActionSentence? ForecastOf(ActionContext context) => null;
+    public virtual string? ForecastOf(ActionContext context) => null;
 
     public static ActionParameter Required(string name, ParameterType type, string help) =>
         new(name, type, help) { IsPositional = true, IsRequired = true };

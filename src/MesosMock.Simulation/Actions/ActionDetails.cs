@@ -55,6 +55,9 @@ internal sealed class ActionDetails
     /// <summary>The held messages that the action is about.</summary>
     public IReadOnlyList<HeldMessageView> Messages { get; set; } = [];
 
+    /// <summary>The rules of <c>fault list</c>.</summary>
+    public IReadOnlyList<ListedRule> Rules { get; set; } = [];
+
     /// <summary>Whether the action has let a stopped cluster go on.</summary>
     public bool GoesOn { get; set; }
 
@@ -82,6 +85,8 @@ internal sealed class ActionDetails
 
     public List<ActionSentence> Remarks { get; } = [];
 }
+
+internal sealed record ListedRule(int Number, string Fault, FaultState State, long Fired);
 
 /// <summary>A change of ratios, delays or switches.</summary>
 /// <param name="Keys">The settings that the action has set.</param>

@@ -267,8 +267,9 @@ internal sealed class ActionLineParser(
             {
                 var message = $"{Info.Name} needs {parameter.Name.ToUpperInvariant()}; "
                     + $"usage: {ActionNames.UsageOf(Info)}";
-                return ActionRefusal.Bad(message)
-                    .With(new SentenceFacts.EmptyField(parameter.Name));
+                var label = FieldText.LabelOf(parameter.Name);
+                return ActionRefusal.Invalid(
+                    new(message) { FormText = $"type a value for \"{label}\"" });
             }
 
             if (parameter.Default is { } value)
@@ -342,6 +343,9 @@ internal static class ActionNames
         {
             return ActionRefusal.Bad("an action is missing; for example: agents kill agent(S2)");
         }
+
+        // Stored records, scenarios and key bindings have this name of heal.
+        words = words[0] == "panic" ? [HealAllAction.Name, .. words.Skip(1)] : words;
 
         // An action's name has one or two words, and the two-word match wins.
         for (var count = Math.Min(2, words.Count); count > 0; count--)

@@ -3,7 +3,7 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>What an action did.</summary>
 /// <param name="Sequence">The action's number in the journal.</param>
 /// <param name="Line">The action as a line that needs no quotes in a shell where possible.</param>
-/// <param name="Effect">What the action did, in words.</param>
+/// <param name="Effect">What the action did, in the words that every interface shows.</param>
 /// <param name="Touched">The action's targets, in a defined order.</param>
 /// <param name="Undo">Whether the action can be undone.</param>
 /// <param name="UndoAction">The line that undoes the action; null if there is none.</param>
@@ -16,34 +16,30 @@ internal sealed record ActionResult(
     string? UndoAction)
 {
     /// <summary>What the action did, in machine-readable form.</summary>
-    internal ActionFacts Facts { get; init; } = ActionFacts.None;
+    public ActionFacts Facts { get; init; } = ActionFacts.None;
 
-    /// <summary>Why the action may not do what was meant; null for no such reason. It is not part
-    /// of the effect, of which record files have a digest.</summary>
-    internal string? Warning { get; init; }
-
-    /// <summary>The answer on a screen. The effect keeps its released words, since record files
-    /// have a digest of it.</summary>
-    internal string Answer
-    {
-        get => field ?? Effect;
-        init;
-    }
+    /// <summary>Why the action may not do what was meant; null for no such reason.
+    /// </summary>
+    public string? Warning { get; init; }
 
     /// <summary>The title of the action's story.</summary>
-    internal string Title { get; init; } = "";
+    public string Title { get; init; } = "";
 
     /// <summary>What the story says about a state whose capability a framework lacks; null for no
     /// such state.</summary>
-    internal string? StoryNote { get; init; }
+    public string? StoryNote { get; init; }
 }
 
-/// <summary>The outcome of an action: it was done, or it was refused.</summary>
+/// <summary>The outcome of an action: it was done, or it was refused. <see cref="ActionText"/>
+/// words what was done.</summary>
 internal sealed record ActionOutcome
 {
-    public ActionRefusal? Refusal { get; private init; }
+    public static ActionOutcome Done { get; } = new();
 
-    public string Effect { get; init; } = "";
+    public static ActionOutcome Unchanged { get; } =
+        new() { Facts = new() { ChangesNothing = true } };
+
+    public ActionRefusal? Refusal { get; private init; }
 
     /// <inheritdoc cref="ActionResult.Warning"/>
     public string? Warning { get; init; }
@@ -64,11 +60,6 @@ internal sealed record ActionOutcome
 
     /// <summary>Whether the action can be undone; as in the catalogue unless set.</summary>
     public UndoKind Undo { get; init; }
-
-    public static ActionOutcome Done(string effect) => new() { Effect = effect };
-
-    public static ActionOutcome Unchanged(string effect) =>
-        Done(effect) with { Facts = new() { ChangesNothing = true } };
 
     public static implicit operator ActionOutcome(ActionRefusal refusal) =>
         new() { Refusal = refusal };

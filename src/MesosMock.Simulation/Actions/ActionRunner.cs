@@ -35,20 +35,17 @@ internal sealed class ActionRunner(Simulator simulator)
         var outcome = Execute(parsed, sequence, details, undone: null);
         if (outcome.Refusal is { } refusal)
         {
-            simulator.Note(new ActionSummary(line, refusal.Message, true, ActionFacts.None)
-            {
-                ScreenText = SentenceText.Of(refusal),
-            });
+            simulator.Note(new ActionSummary(line, refusal.Message, true, ActionFacts.None));
             simulator.Observers.OnActionEnded(parsed, result: null);
             return Refuse(refusal);
         }
 
+        var effect = ActionText.AnswerOf(parsed, details, outcome.Facts, simulator.Now);
         var result = new ActionResult(
-            sequence, line, outcome.Effect, outcome.Touched, outcome.Undo, outcome.UndoAction)
+            sequence, line, effect, outcome.Touched, outcome.Undo, outcome.UndoAction)
         {
             Facts = outcome.Facts,
             Warning = outcome.Warning,
-            Answer = ActionText.AnswerOf(parsed, details, outcome, simulator.Now),
             Title = ActionText.TitleOf(parsed, details),
             StoryNote = details.StoryNote,
         };
@@ -63,10 +60,7 @@ internal sealed class ActionRunner(Simulator simulator)
         }
 
         History.NoteEndedEffects();
-        simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts)
-        {
-            ScreenText = result.Answer,
-        });
+        simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts));
         simulator.Observers.OnActionEnded(parsed, result);
         return new CallReply(200, result.Effect, new ReplyContent.Action(result));
     }
@@ -80,7 +74,7 @@ internal sealed class ActionRunner(Simulator simulator)
 
     /// <summary>Predicts what each action line would do now; null where that is
     /// uncertain.</summary>
-    public IReadOnlyList<ActionSentence?> Forecast(IReadOnlyList<string> lines) =>
+    public IReadOnlyList<string?> Forecast(IReadOnlyList<string> lines) =>
         Ask(lines, static (action, context) => action.ForecastOf(context));
 
     /// <summary>The title of each line's question; null for an invalid line.</summary>
@@ -140,7 +134,7 @@ internal sealed class ActionRunner(Simulator simulator)
 
         if (ignored is not null)
         {
-            outcome = outcome with { Effect = outcome.Effect + context.Remark(ignored) };
+            details.Remarks.Add(ignored);
         }
 
         _successes[name] = count + 1;
@@ -178,12 +172,8 @@ internal sealed class ActionContext(
     /// if the line runs for its own sake.</summary>
     public PastAction? Undone { get; init; }
 
-    /// <summary>Keeps a remark for the screen, and returns what it adds to the effect.</summary>
-    public string Remark(ActionSentence remark)
-    {
-        Details.Remarks.Add(remark);
-        return $"; {remark.Text}";
-    }
+    /// <summary>Adds a remark to the action's answer.</summary>
+    public void Remark(ActionSentence remark) => Details.Remarks.Add(remark);
 
     /// <summary>Ends only the effect of the undone action on a target.</summary>
     /// <returns>False if the line has to act as usual.</returns>
@@ -210,7 +200,7 @@ internal sealed class ActionContext(
         }
 
         var found = SelectTargets<T>(kind);
-        var missing = found.Count > 0 ? null : NothingFound(kind).With(DescribeMissing(kind));
+        var missing = found.Count > 0 ? null : RefuseMissing(kind);
         cache.Add(key, (found, missing));
         return (found, missing);
     }
@@ -231,34 +221,49 @@ internal sealed class ActionContext(
         return [.. targets.Distinct().Cast<T>()];
     }
 
-    private SentenceFacts DescribeMissing(TargetKind kind)
+    private ActionRefusal RefuseMissing(TargetKind kind)
     {
         var selector = line.Selectors[0];
-        var unknown = kind == TargetKind.Framework
-            ? simulator.FrameworkTable.Unrecovered.FirstOrDefault(selector.Matches)
-            : null;
-        return unknown is null
-            ? new SentenceFacts.NoTarget(kind, selector)
-            : new SentenceFacts.UnknownFramework(unknown.Info.Name);
+        if (kind == TargetKind.Framework
+            && simulator.FrameworkTable.Unrecovered.FirstOrDefault(selector.Matches) is { } unknown)
+        {
+            return ActionRefusal.Missing(
+                $"the new master does not know framework {unknown.Info.Name} yet");
+        }
+
+        var nearest = selector.Kind == kind ? SuggestSelectors(selector, kind) : [];
+        var hint = nearest is [var first, ..] ? $"; did you mean \"{first}\"?" : "";
+        var reason = new ActionSentence(DescribeMissing(kind, selector));
+        return ActionRefusal.Missing(reason.WithHint(hint), nearest);
     }
 
-    private ActionRefusal NothingFound(TargetKind wanted)
+    private string DescribeMissing(TargetKind kind, Selector selector)
     {
-        var noun = SelectorParser.WordOf(wanted);
-        var selector = line.Selectors[0];
+        var noun = SelectorParser.WordOf(kind);
         if (selector.Kind is null)
         {
-            return ActionRefusal.Missing($"there is no {noun}");
+            return $"there is no {noun}";
         }
 
-        var nearest = selector.Kind == wanted ? SuggestSelectors(selector, wanted) : [];
-        var message = $"{string.Join(' ', line.Selectors)} matches no {noun}";
-        if (nearest.Count > 0)
+        if (selector is { Names: [], Fields: [{ Field: TargetField.Agent, Globs: [var agent] }] }
+            && kind == TargetKind.Offer && !agent.IsOpen)
         {
-            message += $"; did you mean \"{nearest[0]}\"?";
+            return $"agent {ShortNames.Of(agent.Text)} has no offer now";
         }
 
-        return ActionRefusal.Missing(message, nearest);
+        var name = selector.Names.FirstOrDefault() ?? selector.Find(TargetField.Id)?.Globs[0];
+        var namesOnly = selector is { Fields: [] } or { Names: [], Fields: [_] };
+        if (name is not { IsOpen: false } || !namesOnly || selector.Kind != kind)
+        {
+            return $"{string.Join(' ', line.Selectors)} matches no {noun}";
+        }
+
+        var others = selector.Names.Length > 1 || line.Selectors.Count > 1
+            ? ", nor any of the others"
+            : "";
+        return kind == TargetKind.Offer
+            ? $"there is no outstanding offer {ShortId.Of(name.Text)}{others}"
+            : $"the master knows no {noun} {ShortNames.Of(name.Text)}{others}";
     }
 
     private IReadOnlyList<string> SuggestSelectors(Selector selector, TargetKind kind)

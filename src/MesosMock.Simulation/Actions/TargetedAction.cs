@@ -17,14 +17,11 @@ internal abstract class TargetedAction<T>(
     /// What the action would do to its targets, such as <c>restarts S2: 4 tasks run on</c>; null if
     /// that is uncertain.
     /// </summary>
-    public Func<IReadOnlyList<T>, ActionContext, ActionSentence?> Forecast { get; init; } =
-        (_, _) => null;
+    public Func<IReadOnlyList<T>, ActionContext, string?> Forecast { get; init; } = (_, _) => null;
 
-    /// <summary>
-    /// What the action does, in words that follow the targets, such as <c>killed; 2 tasks
-    /// affected</c>. Called before it acts.
-    /// </summary>
-    public Func<IReadOnlyList<T>, ActionContext, string> Describe { get; init; } = (_, _) => "";
+    /// <summary>Notes the details of the answer that the action would change. Called before it
+    /// acts.</summary>
+    public Action<IReadOnlyList<T>, ActionContext> Prepare { get; init; } = (_, _) => { };
 
     /// <summary>Whether the action would leave a target as it is, and is accepted all the same.
     /// </summary>
@@ -32,11 +29,8 @@ internal abstract class TargetedAction<T>(
 
     public Action<T, ActionContext> Act { get; init; } = (_, _) => { };
 
-    /// <summary>
-    /// Acts on all targets at once, and returns what it did. If set, it replaces
-    /// <see cref="Describe"/> and <see cref="Act"/>.
-    /// </summary>
-    public Func<IReadOnlyList<T>, ActionContext, string>? ActOnAll { get; init; }
+    /// <summary>Acts on all targets at once. If set, it replaces <see cref="Act"/>.</summary>
+    public Action<IReadOnlyList<T>, ActionContext>? ActOnAll { get; init; }
 
     /// <summary>What the action has just switched on at a target; null for nothing.</summary>
     public Func<T, ActionContext, ActionEffect?> EffectOn { get; init; } = (_, _) => null;
@@ -74,19 +68,16 @@ internal abstract class TargetedAction<T>(
             facts = Identify(facts, targets, context);
         }
 
-        var subject = Counts.Of(targets, nameOf, SelectorParser.WordOf(Kind));
         var skipped = found.Count - eligible.Length;
         context.Details.LeftOut = context.Line.Mode == TargetMode.All ? skipped : 0;
         context.Details.Targets = TargetNames.Of(Kind, targets, context);
         context.Simulator.Observers.OnTargetsChosen(targets);
-        var effect = ActOnAll is null ? ActOnEach(targets, context) : ActOnAll(targets, context);
-        if (skipped > 0)
-        {
-            effect += $"; {skipped} left out";
-        }
+        Prepare(targets, context);
+        var act = ActOnAll ?? ActOnEach;
+        act(targets, context);
 
         var undo = UndoneBy(context);
-        return ActionOutcome.Done($"{subject} {effect}") with
+        return ActionOutcome.Done with
         {
             Facts = facts,
             Touched = [.. targets.Select(target => new TouchedTarget(Kind, idOf(target)))],
@@ -124,7 +115,7 @@ internal abstract class TargetedAction<T>(
                 ?? "its targets are gone");
     }
 
-    public sealed override ActionSentence? ForecastOf(ActionContext context)
+    public sealed override string? ForecastOf(ActionContext context)
     {
         var found = context.FindTargets<T>(Kind).Found;
         var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
@@ -161,14 +152,11 @@ internal abstract class TargetedAction<T>(
            select effect with { Target = target },
     ];
 
-    private string ActOnEach(IReadOnlyList<T> targets, ActionContext context)
+    private void ActOnEach(IReadOnlyList<T> targets, ActionContext context)
     {
-        var effect = Describe(targets, context);
         foreach (var target in targets)
         {
             Act(target, context);
         }
-
-        return effect;
     }
 }

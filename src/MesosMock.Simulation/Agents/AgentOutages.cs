@@ -112,7 +112,7 @@ internal sealed class AgentOutages(Simulator simulator)
 
     /// <summary>A task has ended. While its agent's process is down, only its executor knows how
     /// (src/exec/exec.cpp, ExecutorProcess::reconnect).</summary>
-    public void OnTaskEnded(ClusterTask task)
+    public static void OnTaskEnded(ClusterTask task)
     {
         if (task.Agent.IsStoppedByOutage)
         {
@@ -122,7 +122,7 @@ internal sealed class AgentOutages(Simulator simulator)
 
     /// <summary>An update was queued. While its agent's process is down, only the executor has
     /// it, and an end from the agent means that the executor is gone.</summary>
-    public void OnQueued(ClusterTask task, TaskStatusInfo status)
+    public static void OnQueued(ClusterTask task, TaskStatusInfo status)
     {
         if (!task.Agent.IsStoppedByOutage)
         {

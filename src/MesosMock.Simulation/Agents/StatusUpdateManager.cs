@@ -27,11 +27,11 @@ internal sealed class StatusUpdateManager(Simulator simulator)
         task.Agent.Counters?.Count(status, task);
         if (status.State.IsTerminal())
         {
-            simulator.AgentOutages.OnTaskEnded(task);
+            AgentOutages.OnTaskEnded(task);
         }
 
         ReportAgain(task, status);
-        simulator.AgentOutages.OnQueued(task, status);
+        AgentOutages.OnQueued(task, status);
     }
 
     /// <summary>Sends a status update without changing the task's state, for example for a task

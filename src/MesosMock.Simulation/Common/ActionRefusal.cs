@@ -11,9 +11,8 @@ namespace MesosMock.Simulation.Common;
 /// <param name="Nearest">Similar names that may have been meant.</param>
 internal sealed record ActionRefusal(int Status, string Message, IReadOnlyList<string> Nearest)
 {
-    /// <summary>The message with what a screen needs to word it. It is not public, since the
-    /// digests in record files cover the public members.</summary>
-    internal ActionSentence Sentence
+    /// <summary>The message, with its remedy and its words for a form.</summary>
+    public ActionSentence Sentence
     {
         get => field ?? new(Message);
         init;
@@ -25,13 +24,9 @@ internal sealed record ActionRefusal(int Status, string Message, IReadOnlyList<s
 
     /// <summary>Refuses an action line with an unknown word, and suggests a similar word if there
     /// is one.</summary>
-    internal static ActionRefusal Unknown(
+    public static ActionRefusal Unknown(
         string message, string word, IEnumerable<string> known) =>
         Bad(message + NearestName.Suggest(word, known), NearestName.FindAll(word, known));
-
-    /// <summary>Refuses an action because its selector matches nothing.</summary>
-    public static ActionRefusal Missing(string message, IReadOnlyList<string>? nearest = null) =>
-        new(404, message, nearest ?? []);
 
     /// <summary>Refuses an action because it is not possible now.</summary>
     public static ActionRefusal Impossible(
@@ -40,16 +35,19 @@ internal sealed record ActionRefusal(int Status, string Message, IReadOnlyList<s
     /// <summary>Turns a reason into a refusal that the action is not possible now; null without a
     /// reason.</summary>
     [return: NotNullIfNotNull(nameof(reason))]
-    internal static ActionRefusal? FromReason(ActionSentence? reason) =>
+    public static ActionRefusal? FromReason(ActionSentence? reason) =>
         reason is null ? null : Impossible(reason.Text) with { Sentence = reason };
 
     /// <summary>Refuses an action because a value in its line is invalid.</summary>
-    internal static ActionRefusal Invalid(
+    public static ActionRefusal Invalid(
         ActionSentence reason, IReadOnlyList<string>? nearest = null) =>
         Bad(reason.Text, nearest) with { Sentence = reason };
 
-    /// <summary>The same refusal, with the facts that screens word in place of its message.
-    /// </summary>
-    internal ActionRefusal With(SentenceFacts facts) =>
-        this with { Sentence = Sentence with { Facts = facts } };
+    /// <summary>Refuses an action because its selector matches nothing.</summary>
+    public static ActionRefusal Missing(
+        ActionSentence reason, IReadOnlyList<string>? nearest = null) =>
+        new(404, reason.Text, nearest ?? []) { Sentence = reason };
+
+    /// <param name="isTyped">False if a key or a form has written the line.</param>
+    public string MessageFor(bool isTyped) => isTyped ? Message : Sentence.FormText;
 }

@@ -14,18 +14,16 @@ internal static class IgnoredSettings
         {
             if (FindCause(setting, values) is { } others)
             {
-                yield return new(
-                    $"{setting.Name} has no effect while {DescribeZero(others)}",
-                    new SentenceFacts.IdleSetting(setting.Name, others));
+                yield return DescribeIdle(setting.Name, others);
             }
         }
 
         var concernsPartitions = changed.Any(setting =>
             setting.Name is "agent_partitioned" or "delay_agent_detected" or "delay_agent_return");
-        if (concernsPartitions && DescribeUnnoticedPartitions(values.Agents) is { } note)
+        if (concernsPartitions && DescribeUnnoticedPartitions(values.Agents) is not null)
         {
             var detection = $"{values.Agents.DelayAgentDetected}";
-            yield return new(note, new SentenceFacts.Unnoticed(detection, "delay_agent_return"));
+            yield return OfUnnoticed(detection, "delay_agent_return");
         }
     }
 
@@ -39,12 +37,19 @@ internal static class IgnoredSettings
                 + $"from {agents.DelayAgentReturn}"
             : null;
 
-    private static string DescribeZero(string[] settings) => settings switch
+    /// <param name="detection">How long the master takes to notice a partition.</param>
+    /// <param name="length">The parameter or setting with the partition's length.</param>
+    public static ActionSentence OfUnnoticed(string detection, string length) =>
+        $"the agent is back before the master notices, which takes {detection}; "
+        + $"raise \"{SettingText.FindLabel(length) ?? FieldText.LabelOf(length)}\"";
+
+    private static ActionSentence DescribeIdle(string setting, string[] others)
     {
-        [] => "all ratios of agents are 0",
-        [var only] => $"{only} is 0",
-        [.. var first, var last] => $"{string.Join(", ", first)} and {last} are 0",
-    };
+        var cause = others is []
+            ? "while all ratios of agents are 0%"
+            : $"until you raise {string.Join(" or ", others.Select(FieldText.SubjectOf))}";
+        return ActionSentence.OfField(setting, $" has no effect {cause}");
+    }
 
     /// <returns>The settings that cancel this one, since they are 0; none for all ratios of agents,
     /// and null if it has an effect.</returns>

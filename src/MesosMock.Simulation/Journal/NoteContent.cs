@@ -14,10 +14,6 @@ internal abstract record NoteContent;
 internal sealed record ActionSummary(string Line, string Text, bool IsRefusal, ActionFacts Facts)
     : NoteContent
 {
-    /// <summary>The answer or the refusal as a screen words it; null if an older mock has sent
-    /// none.</summary>
-    public string? ScreenText { get; init; }
-
     /// <param name="action">The entry of an action.</param>
     /// <param name="note">A later entry.</param>
     /// <returns>Null if the later entry is not the note about this action.</returns>

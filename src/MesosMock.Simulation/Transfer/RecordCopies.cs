@@ -242,10 +242,7 @@ internal static class RecordCopies
         codec.Text(source?.Line),
         codec.Text(source?.Text),
         codec.Flag(source?.IsRefusal),
-        codec.Part(source?.Facts, CopyActionFacts))
-    {
-        ScreenText = codec.TextOrNull(source?.ScreenText),
-    };
+        codec.Part(source?.Facts, CopyActionFacts));
 
     public static ActionFacts CopyActionFacts(ViewCodec codec, ActionFacts? source) => new()
     {

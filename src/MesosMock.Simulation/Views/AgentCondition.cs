@@ -58,14 +58,6 @@ internal static class AgentConditions
     public static string WordOf(string state) =>
         state == TextTypes.WordOf(AgentCondition.Awaited) ? "reregistering" : state;
 
-    public static string ReleasedWordOf(AgentView agent, AgentOutageKind? outage) =>
-        OfId(agent, outage) switch
-        {
-            AgentCondition.Partitioned => "cut off",
-            AgentCondition.Killed => "dead",
-            var condition => TextTypes.WordOf(condition),
-        };
-
     /// <summary>The condition of the agent's id, whatever its host does by now.</summary>
     private static AgentCondition OfId(AgentView agent, AgentOutageKind? outage) => agent switch
     {

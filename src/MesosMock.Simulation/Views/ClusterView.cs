@@ -427,25 +427,24 @@ internal interface IClusterConsole
 
     /// <summary>Reports which lines of the action language would be refused now.</summary>
     /// <param name="lines">The lines; none of them is run.</param>
-    /// <param name="take">Receives the reason for refusing each line, in order; null for a line
-    /// that can run.</param>
-    void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take);
+    /// <param name="take">Receives the refusal of each line, in order; null for a line that can
+    /// run.</param>
+    void FindRefusals(IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take);
 
     /// <summary>Reports what lines of the action language would do now.</summary>
     /// <param name="lines">The lines; none of them is run.</param>
     /// <param name="take">Receives a few words for each line, in order, such as <c>restarts S2: 4
     /// tasks run on</c>; null if the effect is uncertain, or if the line would be refused.</param>
-    void Foretell(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take)
-    {
-        var allUncertain = new string?[lines.Count];
-        take(allUncertain);
-    }
+    void Forecast(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take);
 
     /// <summary>Runs a line of the action language.</summary>
     /// <param name="line">The line.</param>
     /// <param name="take">Receives the reply, with <see cref="ReplyContent.Action"/> or
     /// <see cref="ReplyContent.Refusal"/>.</param>
     void Act(string line, Action<CallReply> take);
+
+    /// <summary>Like <see cref="Act"/>, for a line that the user has not typed.</summary>
+    void ActForKey(string line, Action<CallReply> take);
 }
 
 /// <summary>Gives readers access to the journal of the cluster.</summary>

@@ -40,7 +40,7 @@ internal static class KeyActions
     {
         if (FindSameFault(line, simulator) is { } same)
         {
-            return Refuse(new SentenceFacts.ActiveAlready(same.Details.Name), Remedy.EndFailure);
+            return Refuse($"active already: {same.Details.Name}", Remedy.EndFailure);
         }
 
         // A drain is an operator's call, and not a failure, but it ends tasks as well.
@@ -94,23 +94,16 @@ internal static class KeyActions
 
     private static CallReply RefuseUndo(PastAction? newest)
     {
-        SentenceFacts? why = newest switch
+        var why = newest switch
         {
             null or { IsDone: true } or { Info.Danger: Danger.None } => null,
-            { WasActive: true } => new SentenceFacts.Over(newest.Result.Title),
-            { Result.UndoAction: null } =>
-                new SentenceFacts.NoUndo(newest.Info, newest.Result.Title),
+            { WasActive: true } => UndoAction.RefuseAsOver(newest),
+            { Result.UndoAction: null } => UndoAction.RefuseAsFinal(newest),
             _ => null,
         };
-        var reason = why is null ? null : new ActionSentence("", why);
-        return Refuse(new SentenceFacts.NothingToUndo(reason), Remedy.ListActive);
+        return Refuse(UndoAction.RefuseAll(why).Message, Remedy.ListActive);
     }
 
-    /// <summary>No release has other words for these refusals than the screen.</summary>
-    private static CallReply Refuse(SentenceFacts facts, Remedy remedy)
-    {
-        var sentence = new ActionSentence("", facts) { Remedy = remedy };
-        var refusal = ActionRefusal.FromReason(sentence with { Text = SentenceText.Of(sentence) });
-        return ActionRunner.Refuse(refusal);
-    }
+    private static CallReply Refuse(string reason, Remedy remedy) =>
+        ActionRunner.Refuse(ActionRefusal.FromReason(new(reason) { Remedy = remedy }));
 }

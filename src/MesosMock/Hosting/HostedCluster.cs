@@ -316,7 +316,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         }
 
         // The scenario's commands may still be queued, and this empty question follows them.
-        void Admit() => Server.Console.Check([], _ => manual.Admit());
+        void Admit() => Server.Console.FindRefusals([], _ => manual.Admit());
     }
 
     private void ShowFailure(long story) => Checks.ChangeFirst(run =>

@@ -24,7 +24,7 @@ internal static class StoryCost
         for (var turn = -WarmUpTurns; turn < Turns; turn++)
         {
             // This action changes nothing in the cluster, but starts the recording of a story.
-            told.Act("panic");
+            told.Act("heal");
             var isPlainFirst = turn % 2 == 0;
             var first = Measure(isPlainFirst ? plain : told);
             var second = Measure(isPlainFirst ? told : plain);

@@ -32,30 +32,6 @@ public sealed class ControlApiTests
         Assert.False(state.TryGetProperty("tasks", out _));
     }
 
-    [Fact]
-    public async Task An_undo_keeps_its_released_effect_beside_the_words_of_the_screen()
-    {
-        await using var master = await OwnMaster.StartAsync();
-        await master.Control.ActAsync("agents partition agent(S1)");
-
-        var (_, body) = await master.Control.ActAsync("agents heal agent(S1)");
-
-        Assert.Contains("healed", Text(body, "effect"));
-        Assert.Equal("S1 is back", Text(body, "shown_effect"));
-    }
-
-    [Fact]
-    public async Task An_action_on_a_fault_rule_has_its_effect_without_the_number_as_well()
-    {
-        await using var master = await OwnMaster.StartAsync();
-        await master.Control.ActAsync("fault add update.lost");
-
-        var (_, body) = await master.Control.ActAsync("fault disarm 1");
-
-        Assert.Equal("fault 1 disarmed", Text(body, "effect"));
-        Assert.Equal("disarmed: fault update.lost", Text(body, "shown_effect"));
-    }
-
     [Theory]
     [InlineData("agents kil agent(S0)", 400, "agents kill")]
     [InlineData("agents kill agent(S7)", 404, "agent:S0")]
@@ -75,13 +51,13 @@ public sealed class ControlApiTests
     }
 
     [Theory]
-    [InlineData("{\"action\":\"panic\"}", "text/plain", null, 415)]
-    [InlineData("action=panic", "application/x-www-form-urlencoded", null, 415)]
-    [InlineData("{\"action\":\"panic\"}", "application/json", "evil.example:5050", 403)]
-    [InlineData("{\"action\":\"panic\"}", "application/json", "10.9.8.7", 403)]
-    [InlineData("{\"action\":\"panic\"}", "application/json; charset=utf-8", "localhost", 200)]
-    [InlineData("{\"acton\":\"panic\"}", "application/json", null, 400)]
-    [InlineData("{\"action\":\"panic \\ud800\"}", "application/json", null, 400)]
+    [InlineData("{\"action\":\"heal\"}", "text/plain", null, 415)]
+    [InlineData("action=heal", "application/x-www-form-urlencoded", null, 415)]
+    [InlineData("{\"action\":\"heal\"}", "application/json", "evil.example:5050", 403)]
+    [InlineData("{\"action\":\"heal\"}", "application/json", "10.9.8.7", 403)]
+    [InlineData("{\"action\":\"heal\"}", "application/json; charset=utf-8", "localhost", 200)]
+    [InlineData("{\"acton\":\"heal\"}", "application/json", null, 400)]
+    [InlineData("{\"action\":\"heal \\ud800\"}", "application/json", null, 400)]
     [InlineData("[]", "application/json", null, 400)]
     [InlineData("{", "application/json", null, 400)]
     [InlineData("{\"action\":7}", "application/json", null, 400)]
@@ -102,7 +78,7 @@ public sealed class ControlApiTests
         await using var master = await OwnMaster.StartAsync();
 
         var (part, state) = await master.Control.GetAsync("state?only=agnts");
-        var (key, act) = await master.Control.PostAsync("actions", """{"acton":"panic"}""");
+        var (key, act) = await master.Control.PostAsync("actions", """{"acton":"heal"}""");
 
         Assert.Equal((400, 400), (part, key));
         Assert.Equal("agents", state.GetProperty("nearest")[0].GetString());

@@ -129,7 +129,7 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("POST actions", 400, """{"action":"agents kil"}""")]
     [InlineData("POST actions", 404, """{"action":"agents kill agent(S99)"}""")]
     [InlineData("POST actions", 409, """{"action":"undo"}""")]
-    [InlineData("POST actions", 200, """{"action":"panic","targets":null,"parameters":null}""")]
+    [InlineData("POST actions", 200, """{"action":"heal","targets":null,"parameters":null}""")]
     [InlineData("POST wait", 408, """{"expr":"event(ERROR)","timeout":0.001,"after":0}""")]
     [InlineData("POST wait", 200, """{"expr":"event(ERROR)","timeout":0,"never":true}""")]
     [InlineData("POST wait", 408, """{"expr":"not event(ERROR)","never":true}""")]
@@ -179,7 +179,7 @@ public sealed class OpenApiTests : IDisposable
 
         var api = await DescribeAsync(master.Port);
 
-        await AskAsync(api, "POST actions", 403, """{"action":"panic"}""");
+        await AskAsync(api, "POST actions", 403, """{"action":"heal"}""");
         await AskAsync(api, Recovery, 403, """{"action":"master failover"}""");
         await AskAsync(api, Play, 403, """{"check":"peace","framework":"demo"}""");
         await AskAsync(api, RunCheck, 403, """{"check":"peace"}""");

@@ -82,7 +82,7 @@ public sealed class RecoveryTests
         var error = await Assert.ThrowsAsync<ControlException>(
             () => cluster.ExpectRecoveryAsync("agents kill agent(S9)"));
 
-        Assert.Contains("matches no agent", error.Message);
+        Assert.Contains("knows no agent S9", error.Message);
     }
 
     [Fact]

@@ -68,7 +68,7 @@ public sealed class RemoteCheckTests
     public async Task A_passed_replay_shows_only_a_summary_of_its_own(
         string summary, string member, string? shown)
     {
-        using var mock = new OlderMock(HttpStatusCode.OK, $$"""
+        using var mock = new FixedAnswer(HttpStatusCode.OK, $$"""
             {"runs": [{"check": "replay", "description": "", "framework": "f", "framework_id": "f",
               "state": "pass", "explanation": "a test", "other_actions": [],
               "summary": "{{summary}}"{{member}} }]}
@@ -80,41 +80,6 @@ public sealed class RemoteCheckTests
 
         var run = Assert.Single(remote.Runs);
         Assert.Equal(shown, CheckText.FindReasonOfPass(run));
-    }
-
-    [Theory]
-    [InlineData("", "agent S0 is dead already")]
-    [InlineData(""", "shown_reasons": ["it is away"]""", "it is away")]
-    public async Task The_reason_of_a_mock_is_shown_as_it_comes(string member, string shown)
-    {
-        using var mock = new OlderMock(
-            HttpStatusCode.OK, $$"""{"reasons": ["agent S0 is dead already"]{{member}}}""");
-        using var client = new ControlClient(new("http://mock"), mock);
-        var remote = new RemoteActions(client, new(new("http://mock")));
-
-        var checks =
-            await remote.CheckAsync(["agents kill S0"], CancellationToken.None);
-
-        Assert.Equal(shown, SentenceText.Of(Assert.Single(checks.Refusals)!));
-        Assert.Equal([null], checks.Forecasts);
-    }
-
-    [Fact]
-    public async Task A_program_gets_the_released_words_of_a_reason_and_the_screen_its_own()
-    {
-        await using var master = await OwnMaster.StartAsync();
-        await master.Control.ActAsync("agents kill all");
-        string[] lines = ["agents kill all"];
-        var reason = new TaskCompletionSource<string?>();
-        var refusal = new TaskCompletionSource<ActionRefusal?>();
-
-        master.Console.Check(lines, all => reason.SetResult(all[0]));
-        ((IScreenActions)master.Console)
-            .FindRefusals(lines, all => refusal.SetResult(all[0]));
-
-        Assert.EndsWith("is dead already", await reason.Task.WaitAsync(Patience.Max));
-        var ofScreen = await refusal.Task.WaitAsync(Patience.Max);
-        Assert.EndsWith("is killed already", SentenceText.Of(ofScreen!));
     }
 
     [Fact]
@@ -149,7 +114,7 @@ public sealed class RemoteCheckTests
     private RemoteChecks Attach(ControlClient client) => new(
         client, new(new("http://mock")), request => _request = request(CancellationToken.None));
 
-    private sealed class OlderMock(HttpStatusCode status, string body) : HttpMessageHandler
+    private sealed class FixedAnswer(HttpStatusCode status, string body) : HttpMessageHandler
     {
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request, CancellationToken cancellationToken) =>

@@ -64,7 +64,7 @@ public sealed class RemoteClusterTests
 
         var done = await looker.ActAsync("agents partition agent(S1) --return-after 90s");
         var refused = await looker.ActAsync("agents heal agent(S0)");
-        var reasons = await looker.CheckAsync("panic", "agents kill agent(S7)");
+        var reasons = await looker.CheckAsync("heal", "agents kill agent(S7)");
         var forecasts = await looker.ForecastAsync(
             "agents kill agent(S0)", "agents kill agent(S7)");
 
@@ -80,25 +80,6 @@ public sealed class RemoteClusterTests
         var view = await looker.UntilAsync(view => view.AllAgents[1].IsPartitioned);
         Assert.Equal(result.Sequence, Assert.Single(view.Stories).Sequence);
         Assert.Equal("S1 partitioned", Assert.Single(view.ActiveChanges).Text);
-    }
-
-    [Fact]
-    public async Task A_refusal_has_the_released_words_and_those_of_the_screen()
-    {
-        const string Kill = "agents kill agent(S0)";
-        await using var master = await OwnMaster.StartAsync();
-        using var control = new ControlClient(new Uri($"http://127.0.0.1:{master.Port}"));
-        await control.ActAsync(Kill);
-
-        var refused = await Assert.ThrowsAsync<ControlException>(() => control.ActAsync(Kill));
-        var checks =
-            await control.ExamineAsync([Kill, "agents kill agent(S1)"], default);
-
-        Assert.Equal("agent S0 is dead already", refused.Message);
-        Assert.Equal("agent S0 is killed already", refused.ShownMessage);
-        Assert.Equal([refused.Message, null], checks.Reasons);
-        Assert.Equal([refused.ShownMessage, null], checks.ShownReasons);
-        Assert.Equal(checks.Forecasts, checks.ShownForecasts);
     }
 
     [Theory]
@@ -139,7 +120,7 @@ public sealed class RemoteClusterTests
         await first.DisposeAsync();
         await looker.UntilProblemAsync(
             $"http://127.0.0.1:{first.Port} does not answer; trying again in 1 s");
-        var reply = await looker.ActAsync("panic");
+        var reply = await looker.ActAsync("heal");
         await using var second = await OwnMaster.StartInRealTimeAsync(options => options with
         {
             Port = first.Port,
@@ -338,11 +319,11 @@ public sealed class RemoteClusterTests
             AskAsync<CallReply>(take => Cluster.Act(line, take));
 
         public Task<IReadOnlyList<string?>> CheckAsync(params string[] lines) =>
-            AskAsync<IReadOnlyList<string?>>(take => Cluster.Check(lines, take));
+            AskAsync<IReadOnlyList<string?>>(take => Cluster.FindRefusals(
+                lines, all => take([.. all.Select(refusal => refusal?.Message)])));
 
         public Task<IReadOnlyList<string?>> ForecastAsync(params string[] lines) =>
-            AskAsync<IReadOnlyList<string?>>(take => Cluster.Forecast(
-                lines, all => take([.. all.Select(sentence => sentence?.Text)])));
+            AskAsync<IReadOnlyList<string?>>(take => Cluster.Forecast(lines, take));
 
         public ValueTask DisposeAsync() => Cluster.DisposeAsync();
 

@@ -19,7 +19,7 @@ public sealed class DemoCommandTests
         await mock.Control.WaitAsync("count(task(state=RUNNING,name=web-1)) == 1");
         await mock.Control.DoAsync("agents partition agent:S1 --return-after 60s");
         await mock.Control.DoAsync("fault add update.duplicate for 60s");
-        await mock.Control.DoAsync("panic");
+        await mock.Control.DoAsync("heal");
         await mock.Control.WaitAsync(ServicesRun);
 
         var (code, _, errors) = await mock.StopAsync("TERM");

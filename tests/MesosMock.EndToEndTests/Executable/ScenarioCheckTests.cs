@@ -25,9 +25,9 @@ public sealed class ScenarioCheckTests : IDisposable
     [InlineData("do = 'panik'", "--seed=1", "a.toml:1: step 1: do: ")]
     [InlineData("do = 'work'", "--seed=1", "needs --work CMD")]
     [InlineData("wait = 'process(EXITED)'", "--seed=1", "needs the framework's command")]
-    [InlineData("do = 'panic'", "python3", "put -- before your framework's command")]
-    [InlineData("do = 'panic'", "--set=a=1", "no file has a variable \"a\"")]
-    [InlineData("do = 'panic'", "--json-file=a.toml", "a.toml: the file is not a JSON report")]
+    [InlineData("do = 'heal'", "python3", "put -- before your framework's command")]
+    [InlineData("do = 'heal'", "--set=a=1", "no file has a variable \"a\"")]
+    [InlineData("do = 'heal'", "--json-file=a.toml", "a.toml: the file is not a JSON report")]
     public async Task An_invalid_scenario_exits_with_2_before_anything_starts(
         string step, string option, string expected)
     {

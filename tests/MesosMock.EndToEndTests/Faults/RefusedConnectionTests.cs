@@ -27,7 +27,7 @@ public sealed class RefusedConnectionTests
             using var client = new TcpClient(AddressFamily.InterNetwork);
             var error = await Assert.ThrowsAsync<SocketException>(
                 () => client.ConnectAsync(IPAddress.Loopback, master.Port));
-            await master.Control.DoAsync("panic");
+            await master.Control.DoAsync("heal");
             using var framework = await Subscriber.SubscribeAsync(master.Port);
 
             Assert.Equal(SocketError.ConnectionRefused, error.SocketErrorCode);

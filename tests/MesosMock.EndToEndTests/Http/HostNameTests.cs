@@ -10,7 +10,7 @@ public sealed class HostNameTests
 {
     private const string State = "/mesosmock/v1/state";
     private const string Actions = "/mesosmock/v1/actions";
-    private const string Panic = """{"action":"panic"}""";
+    private const string Panic = """{"action":"heal"}""";
     private const string Subscribe =
         """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n"}}}""";
 

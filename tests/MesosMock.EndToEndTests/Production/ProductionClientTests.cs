@@ -97,8 +97,8 @@ public sealed class ProductionClientTests
         var flags = $"--url {cluster.Url} --ca-file {cluster.CaFile} --credential {Credential}";
         await cluster.ActAsync("fault add tls.expire");
 
-        await CtlAsync(flags, 3, "has expired; if a fault causes this, --insecure", "panic");
-        await CtlAsync($"{flags} --insecure", 0, "", "panic");
+        await CtlAsync(flags, 3, "has expired; if a fault causes this, --insecure", "heal");
+        await CtlAsync($"{flags} --insecure", 0, "", "heal");
         await CtlAsync(flags, 0, "");
     }
 

@@ -132,7 +132,7 @@ public sealed class CommandTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_processes_of_a_paused_task_stay_stopped_until_the_panic_action()
+    public async Task The_processes_of_a_paused_task_stay_stopped_until_the_heal_action()
     {
         await using var scheduler = await StartAsync();
         await scheduler.LaunchAsync(Shell($"{Family}; wait"));
@@ -141,7 +141,7 @@ public sealed class CommandTests
 
         await scheduler.Control.DoAsync("tasks pause all");
         await WaitForStateAsync('T', ids);
-        await scheduler.Control.DoAsync("panic");
+        await scheduler.Control.DoAsync("heal");
 
         await WaitForStateAsync('S', ids);
     }

@@ -37,7 +37,7 @@ internal static class PairCommands
             using var http = new HttpClient();
             using var answer = await http.PostAsJsonAsync(
                 $"http://{mock.EndPoint}/mesosmock/v1/actions",
-                new { action = hasStory ? "panic" : "fault list" },
+                new { action = hasStory ? "heal" : "fault list" },
                 ending);
             answer.EnsureSuccessStatusCode();
             return mock;

@@ -186,7 +186,7 @@ public sealed class ScenarioTests : IDisposable
     [FactWith("python3", "sh", "setsid")]
     public async Task Closing_the_terminal_of_a_scenario_run_also_ends_the_framework_process()
     {
-        Write("a.toml", """step = [{ do = "work" }, { after = "9m", do = "panic" }]""");
+        Write("a.toml", """step = [{ do = "work" }, { after = "9m", do = "heal" }]""");
 
         // cat exits only when every process that inherited the pipe has exited, which shows that
         // none is left.

@@ -22,10 +22,10 @@ public sealed class GeneratedClientTests
             Parameters = new Dictionary<string, string> { ["n"] = "2" },
         });
         Console.WriteLine($"added {added.Touched.Count} {added.Touched.First().Kind}");
-        var check = await client.CheckAsync(new() { Lines = ["panic", "agents heal agent(S99)"] });
+        var check = await client.CheckAsync(new() { Lines = ["heal", "agents heal agent(S99)"] });
         Console.WriteLine($"check [{string.Join('|', check.Reasons)}]");
         var actions = (await client.ListActionsAsync()).Actions;
-        Console.WriteLine($"panic [{actions.Single(one => one.Name == "panic").Targets}]");
+        Console.WriteLine($"heal [{actions.Single(one => one.Name == "heal").Targets}]");
         Console.WriteLine($"rules {(await client.ListFaultsAsync()).Faults.Count}");
         using var journal = await client.ReadJournalAsync(after: cut.Seq - 1, limit: 1);
         var entry = System.Text.Json.JsonSerializer.Deserialize<JournalEntry>(journal.Stream);
@@ -65,8 +65,8 @@ public sealed class GeneratedClientTests
             S1 is Unreachable
             1 True 0 Connected True * True True 2
             added 2 Agent
-            check [|agent:S99 matches no agent]
-            panic []
+            check [|the master knows no agent S99]
+            heal []
             rules 2
             journal Action
             400 agents kill

@@ -70,7 +70,7 @@ public sealed class SampleTests
         }
 
         await DoAsync("frameworks silence all --max 1", $"call(SUBSCRIBE) and {ThreeRun}");
-        await DoAsync("panic", $"count(task(framework={subscribed}, state=RUNNING)) == 3");
+        await DoAsync("heal", $"count(task(framework={subscribed}, state=RUNNING)) == 3");
         await DoAsync("frameworks remove all",
             $"count(task(framework={subscribed}, state=RUNNING)) == 0 and {ThreeRun}");
         await sample.SignalAsync("INT");

@@ -4,7 +4,7 @@ public sealed class ActionRoleTests
 {
     [Fact]
     public void Every_control_action_is_classified_by_an_ActionRole() => Assert.All(
-        ActionCatalogue.InfosWithAliases, info => Assert.NotEqual(ActionRole.Unset, info.Role));
+        ActionCatalogue.Infos, info => Assert.NotEqual(ActionRole.Unset, info.Role));
 
     [Fact]
     public void Only_control_actions_that_are_queries_are_marked_as_changing_nothing() =>

@@ -32,15 +32,15 @@ public sealed class ForecastTests
     [Theory]
     [InlineData(
         "agents partition agent:S0",
-        "cuts S0 off: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST after "
+        "partitions S0: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST after "
             + "1 s; back after 60 s")]
     [InlineData(
         "agents partition agent:S0 --detect 90s --return-after never",
-        "cuts S0 off: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST after "
+        "partitions S0: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST after "
             + "90 s")]
     [InlineData(
         "agents partition agent:S0 --detect 9s --return-after 5s",
-        "cuts S0 off for 5 s: no task is lost")]
+        "partitions S0 for 5 s: no task is lost")]
     [InlineData(
         "agents kill agent:S0",
         "kills S0: 1 task of db becomes TASK_LOST at once; 4 tasks of web become "
@@ -91,7 +91,7 @@ public sealed class ForecastTests
     [InlineData("agents heal agent:S0")]
     [InlineData("agents kill all --mode 1")]
     [InlineData("agents reactivate agent:S0")]
-    [InlineData("panic")]
+    [InlineData("heal")]
     public void No_effect_is_predicted_for_a_control_action_that_is_refused_or_random(
         string line) =>
         Assert.Null(Forecast(line));
@@ -101,9 +101,7 @@ public sealed class ForecastTests
     {
         var cluster = new Stories.HandRun().Cluster;
 
-        Assert.Equal(
-            ["ends 3 tasks as TASK_KILLED"],
-            cluster.Forecast(["tasks kill all"]).Select(forecast => forecast?.Text));
+        Assert.Equal(["ends 3 tasks as TASK_KILLED"], cluster.Forecast(["tasks kill all"]));
     }
 
     [Fact]
@@ -141,22 +139,11 @@ public sealed class ForecastTests
         _cluster.Act("agents partition agent:S0");
         _cluster.Advance(1);
 
-        Assert.StartsWith("cuts S0 off: 4 tasks of web become TASK_UNREACHABLE", words);
+        Assert.StartsWith("partitions S0: 4 tasks of web become TASK_UNREACHABLE", words);
         var lost = _cluster.Cluster.View.FindUnreachableTasks(_cluster.AgentId(0));
         Assert.Equal(4, lost.Count(task => task.State == TaskState.Unreachable));
         Assert.Equal(1, lost.Count(task => task.State == TaskState.Lost));
         Assert.Empty(_cluster.Cluster.View.FindUnreachableTasks(_cluster.AgentId(1)));
-    }
-
-    [Fact]
-    public void By_default_IClusterConsole_predicts_no_effect_for_any_action()
-    {
-        IClusterConsole console = new OlderConsole();
-        IReadOnlyList<string?> said = [];
-
-        console.Foretell(["panic", "undo"], texts => said = texts);
-
-        Assert.Equal([null, null], said);
     }
 
     private TestFramework Subscribe(
@@ -186,14 +173,4 @@ public sealed class ForecastTests
 
     private string? Forecast(string line) => Assert.Single(Assert.IsType<ReplyContent.Forecasts>(
         _cluster.Apply(new Command.Foretell([line])).Content).Texts);
-
-    private sealed class OlderConsole : IClusterConsole
-    {
-        public void TakeView(Action<ClusterView> take) => throw new NotSupportedException();
-
-        public void Check(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
-            throw new NotSupportedException();
-
-        public void Act(string line, Action<CallReply> take) => throw new NotSupportedException();
-    }
 }

@@ -43,10 +43,10 @@ public sealed class IgnoredParameterTests
     [InlineData("tasks stick all --timeout 20s then=running", "then=failed")]
     [InlineData("tasks stick all --for 20s parameters.for=never then=failed", "then")]
     [InlineData("tasks ignore-kill all then=never drop_first=2", "drop_first")]
-    [InlineData("agents partition all --detect 2m", "detect")]
+    [InlineData("agents partition all --detect 2m", "detection time")]
     [InlineData("agents reconfigure all --new-id --policy additive", "policy")]
-    [InlineData("master failover --down 1m", "down")]
-    [InlineData("resources shortage 0 for 5s", "for")]
+    [InlineData("master failover --down 1m", "downtime")]
+    [InlineData("resources shortage 0 for 5s", "duration")]
     [InlineData("ratio set delay_task_lost_recovered=3s", "delay_task_lost_recovered")]
     [InlineData("ratio set agent_interval=3s", "agent_interval")]
     [InlineData("ratio set agent_killed=0.1 delay_agent_return=3s", "delay_agent_return")]
@@ -58,7 +58,8 @@ public sealed class IgnoredParameterTests
     {
         _cluster.Act("resources shortage");
 
-        Assert.Contains($"; {key} has no effect", _cluster.Act(line));
+        var name = SettingText.FindLabel(key) is { } label ? $"\"{label}\"" : key;
+        Assert.Contains($"; {name} has no effect", _cluster.Act(line));
     }
 
     [Theory]
@@ -108,7 +109,7 @@ public sealed class IgnoredParameterTests
     {
         _cluster.Act("fault add update.lost probability=0");
 
-        Assert.Contains("no effect with probability=0", _cluster.Act("fault fire 1"));
+        Assert.Contains("is 0, so the fault has no effect", _cluster.Act("fault fire 1"));
     }
 
     [Fact]

@@ -31,7 +31,7 @@ public sealed class RatioUndoTests
 
         var reply = _cluster.Apply(new Command.Act("ratio set task_lost=0.5"));
 
-        Assert.Matches("temporary values have ended, the sum of .* is 1.3;", reply.Body);
+        Assert.Matches("temporary values have ended, .* would add up to 130%;", reply.Body);
     }
 
     [Theory]

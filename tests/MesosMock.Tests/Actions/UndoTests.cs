@@ -13,22 +13,25 @@ public sealed class UndoTests
 
         var reply = Act($"undo {first} --if-last");
 
-        Assert.Equal(
-            "undid agents deactivate agent:S0: agent S0 reactivated", Result(reply).Effect);
+        Assert.Equal("S0 is active again", Result(reply).Effect);
     }
+
+    [Fact]
+    public void The_name_panic_of_stored_files_is_read_as_heal() =>
+        Assert.Equal("heal", Result(Act("panic")).Line);
 
     [Fact]
     public void Undo_with_the_if_last_option_is_refused_after_a_later_action()
     {
         var first = Do("agents deactivate agent:S0");
-        var second = Do("agents deactivate agent:S1");
+        Do("agents deactivate agent:S1");
 
         var reply = Act($"undo {first} --if-last");
 
         Assert.Equal(409, reply.Status);
         Assert.Equal(
-            $"agents deactivate agent:S1 ({second}) was done since agents deactivate agent:S0 "
-                + $"({first}); undo {first} takes back that one all the same",
+            "\"deactivate agent S1\" was done since \"deactivate agent S0\"; "
+                + $"undo {first} takes back that one all the same",
             reply.Body);
         Assert.All(_cluster.Cluster.View.Agents.Take(2), agent => Assert.True(agent.IsDeactivated));
         Assert.Equal(reply.Body, WhyNot($"undo {first} --if-last"));
@@ -54,7 +57,7 @@ public sealed class UndoTests
         var reply = Act($"undo {first} --if-last");
 
         Assert.Equal(
-            (409, $"action {first} is undone, or an undo itself"), (reply.Status, reply.Body));
+            (409, "\"deactivate agent S0\" is over already"), (reply.Status, reply.Body));
     }
 
     [Fact]

@@ -258,11 +258,11 @@ public sealed class CommandLineTests
     }
 
     [Theory]
-    [InlineData("ctl --port= panic", "--port: \"\" is not a port; use 1 to 65535")]
-    [InlineData("ctl --port 99999 panic", "--port: \"99999\" is not a port; use 1 to 65535")]
-    [InlineData("ctl --prot 1 panic", "unknown option --prot of ctl; did you mean \"--port\"?")]
-    [InlineData("ctl panic --port", "--port needs a value")]
-    [InlineData("ctl --port x panic", "--port: \"x\" is not a port; use 1 to 65535")]
+    [InlineData("ctl --port= heal", "--port: \"\" is not a port; use 1 to 65535")]
+    [InlineData("ctl --port 99999 heal", "--port: \"99999\" is not a port; use 1 to 65535")]
+    [InlineData("ctl --prot 1 heal", "unknown option --prot of ctl; did you mean \"--port\"?")]
+    [InlineData("ctl heal --port", "--port needs a value")]
+    [InlineData("ctl --port x heal", "--port: \"x\" is not a port; use 1 to 65535")]
     [InlineData("ctl statee", "\"statee\" is unknown; did you mean \"state\"?")]
     [InlineData("ctl wait true --after x", "--after needs the number of an entry, not \"x\"")]
     public async Task An_invalid_ctl_command_line_is_reported_before_a_mock_is_contacted(

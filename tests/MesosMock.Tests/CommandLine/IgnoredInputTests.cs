@@ -27,7 +27,7 @@ public sealed class IgnoredInputTests
     {
         var effect = new TestCluster().Act(line);
 
-        Assert.Equal(isTold, effect.Contains("does not limit", StringComparison.Ordinal));
+        Assert.Equal(isTold, effect.Contains("; mode ", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -71,7 +71,7 @@ public sealed class PrintedOptionsTests
         Assert.True(settings is not null, errors);
         var world =
             new WorkWorld(settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) });
-        world.Act("panic");
+        world.Act("heal");
         var remote = new Journey().Send(new() { View = world.Cluster.Cluster.View }).View;
 
         var (export, _) =

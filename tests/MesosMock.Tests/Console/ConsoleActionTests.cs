@@ -90,7 +90,7 @@ public sealed class ConsoleActionTests
         console.Press("3", "x", $"{InfoOf("agents heal").Key}");
 
         var reply = Assert.Single(console.Answers).Reply;
-        Assert.Equal((409, "agent S0 is well already"), (reply.Status, reply.Body));
+        Assert.Equal((409, "agent S0 has no failure to undo"), (reply.Status, reply.Body));
         Assert.Equal(Tone.Failed, console.App.Context.Status.Current?.Tone);
         Assert.Matches("✖.*agent S0 has no failure to undo", console.Screen());
         var action = console.Journal.Last(entry => entry.Kind == JournalKind.Action);

@@ -79,7 +79,7 @@ public sealed class FirstReadingTests
     [Fact]
     public void No_title_or_help_of_an_action_or_a_key_has_a_second_name_for_a_thing()
     {
-        var texts = ActionCatalogue.Infos.Where(info => info.Name != HealAllAction.ReleasedName)
+        var texts = ActionCatalogue.Infos
             .SelectMany(info => info.Parameters.Select(one => one.Help).Append(info.Help)
                 .Append(info.Title))
             .Concat(KeyTable.Rows().Select(row => row.Binding.Help))

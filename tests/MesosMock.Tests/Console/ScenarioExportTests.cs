@@ -9,7 +9,7 @@ public sealed class ScenarioExportTests : IDisposable
     public ScenarioExportTests()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2), _journal);
-        cluster.Act("panic");
+        cluster.Act("heal");
         _console.App.Context.Sources.Journal = _journal;
         _console.App.Update(cluster.Cluster.View);
     }

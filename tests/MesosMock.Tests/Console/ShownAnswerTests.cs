@@ -1,6 +1,6 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary>An action has sentences for the screen beside its effect, which records freeze.
+/// <summary>The sentences of actions, which the console shares with all other interfaces.
 /// </summary>
 public sealed class ShownAnswerTests
 {
@@ -10,14 +10,13 @@ public sealed class ShownAnswerTests
     [InlineData("agents kill agent(S0)", "agents heal all", "S0 is back")]
     [InlineData("frameworks no-offers all", "frameworks heal all", " gets offers again")]
     [InlineData("fault add update.lost", "fault heal 1", "ended: fault update.lost")]
-    public void An_undo_is_shown_in_other_words(string failure, string undo, string ending)
+    public void The_end_of_a_failure_says_what_is_back(string failure, string undo, string ending)
     {
         Act(failure);
 
         var result = Act(undo);
 
-        Assert.Contains(" healed", result.Effect);
-        Assert.EndsWith(ending, result.Answer);
+        Assert.EndsWith(ending, result.Effect);
     }
 
     [Theory]
@@ -30,8 +29,7 @@ public sealed class ShownAnswerTests
 
         var result = Act($"messages drop 1{flag}");
 
-        Assert.EndsWith($" dropped{remark}", result.Effect);
-        Assert.Equal(result.Effect.Replace(" dropped", " lost"), result.Answer);
+        Assert.EndsWith($" lost{remark}", result.Effect);
     }
 
     [Fact]
@@ -49,7 +47,7 @@ public sealed class ShownAnswerTests
     [InlineData("agents partition all", "tasks kill all", " cannot be reached")]
     [InlineData("tasks force all FAILED", "undo", "cannot be undone: the update was sent")]
     [InlineData("heal", "ratio save", "saving needs a start with -c FILE, which may be empty")]
-    public void A_refusal_keeps_its_released_words_beside_those_of_the_screen(
+    public void A_refusal_has_the_same_words_after_a_line_and_after_a_key(
         string before, string line, string ending)
     {
         Act(before);
@@ -57,8 +55,8 @@ public sealed class ShownAnswerTests
         var reply = _console.Run.Cluster.Apply(new Command.Act(line));
 
         var refusal = Assert.IsType<ReplyContent.Refusal>(reply.Content).Reason;
-        Assert.EndsWith(ending, SentenceText.Of(refusal));
-        Assert.DoesNotContain(ending, refusal.Message);
+        Assert.EndsWith(ending, refusal.Message);
+        Assert.Equal(refusal.Message, refusal.MessageFor(isTyped: false));
     }
 
     [Theory]

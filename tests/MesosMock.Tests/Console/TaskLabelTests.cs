@@ -126,27 +126,21 @@ public sealed class TaskLabelTests : IDisposable
     {
         var forecast = _console.Cluster.Cluster.Forecast(["tasks kill task:api"])[0]!;
 
-        Assert.StartsWith($"ends {Api} as ", forecast.Text);
-        Assert.StartsWith("ends api afe8 as ", SentenceText.Of(forecast));
+        Assert.StartsWith("ends api afe8 as ", forecast);
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void The_timeline_has_the_answer_of_the_screen_or_else_the_effect(bool isOlderMock)
+    [Fact]
+    public void The_timeline_has_the_answer_of_an_action_and_its_file_also_the_line()
     {
         Act($"tasks kill task:{Api}");
         var entries = _console.Journal;
         var row = new TimelineRow(entries.Last(entry => entry.Kind == JournalKind.Action));
         var note = entries.Last(entry => entry.Content is ActionSummary);
-        var summary = Assert.IsType<ActionSummary>(note.Content);
-        Assert.Equal("task api afe8 killed", summary.ScreenText);
 
-        var sent = isOlderMock ? summary with { ScreenText = null } : summary;
-        Assert.True(row.TryAddEffect(note with { Content = sent }));
+        Assert.True(row.TryAddEffect(note));
 
-        Assert.Equal(isOlderMock ? row.Text : "✓ task api afe8 killed", row.ShownText);
-        Assert.EndsWith($"✓ task {Api} killed", row.Text);
+        Assert.Equal("✓ task api afe8 killed", row.ShownText);
+        Assert.EndsWith($"task:{Api} ✓ task api afe8 killed", row.Text);
     }
 
     [Fact]

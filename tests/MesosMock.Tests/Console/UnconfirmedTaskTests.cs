@@ -130,15 +130,4 @@ public sealed class UnconfirmedTaskTests
         Assert.Matches("kill agent S1.* unknown ", console.Wait(0).Press("W").Screen);
         Assert.Matches("kill agent S1.*  1 ", console.Wait(20).Screen);
     }
-
-    [Fact]
-    [Trait(Tier.Name, Tier.Fast)]
-    public void The_line_for_scripts_keeps_its_released_words()
-    {
-        var view = new BoardConsole(new(agents: 2)).Act(Kill).Cluster.View;
-
-        Assert.Matches(
-            "^4/4 services, the agent of web-1.0 is not connected.*; the master still waits for S1",
-            MesosMock.Server.Control.ReleasedSentences.Of(view.Health[0], view));
-    }
 }

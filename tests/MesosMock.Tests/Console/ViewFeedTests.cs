@@ -58,8 +58,14 @@ public sealed class ViewFeedTests
             take(_view);
         }
 
-        public void Check(
-            IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
+        public void FindRefusals(
+            IReadOnlyList<string> lines, Action<IReadOnlyList<ActionRefusal?>> take) =>
+            throw new NotSupportedException();
+
+        public void Forecast(IReadOnlyList<string> lines, Action<IReadOnlyList<string?>> take) =>
+            throw new NotSupportedException();
+
+        public void ActForKey(string line, Action<CallReply> take) =>
             throw new NotSupportedException();
 
         public void Act(string line, Action<CallReply> take) => throw new NotSupportedException();

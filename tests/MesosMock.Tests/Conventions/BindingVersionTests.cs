@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MesosMock.Tests.Goldens;
 
 namespace MesosMock.Tests.Conventions;
 

@@ -12,7 +12,7 @@ public sealed class FailurePageTests
         There are three ways to cause a failure, and each has its own name for it. Each of these
         lines partitions agents of a running mock:
 
-        <!-- shows: fault 1 added -->
+        <!-- shows: fault agent.partition-return added -->
 
         ```sh
         mesosmock ctl agents partition agent:S0

@@ -37,7 +37,7 @@ public sealed class RandomActionTests
         "fault add launch.lost --for 30s",
         "fault add kill.lost --for 30s",
         "fault add call.status-noise --for 20s",
-        "panic",
+        "heal",
     ];
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Runs)];

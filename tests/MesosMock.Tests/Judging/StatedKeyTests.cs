@@ -42,13 +42,13 @@ public sealed class StatedKeyTests
     }
 
     [Theory]
-    [InlineData("retries_jobs=on", "retries_jobs=true")]
-    [InlineData("retries_jobs=yes", "retries_jobs=true")]
-    [InlineData("replaces_healthy_tasks=No", "replaces_healthy_tasks=false")]
-    [InlineData("replicas=3", "replicas=3, and so kind=service")]
-    [InlineData("kind=batch", "kind=batch")]
-    [InlineData("kind=batch", "kind=batch, and so replicas=auto", "replicas=3")]
-    [InlineData("kind=auto replicas=3", "kind=auto, replicas=3")]
+    [InlineData("retries_jobs=on", "retries failed jobs: yes")]
+    [InlineData("retries_jobs=yes", "retries failed jobs: yes")]
+    [InlineData("replaces_healthy_tasks=No", "may replace healthy tasks: no")]
+    [InlineData("replicas=3", "number of services: 3; kind of framework: service")]
+    [InlineData("kind=batch", "kind of framework: batch")]
+    [InlineData("kind=batch", "batch; number of services: not set", "replicas=3")]
+    [InlineData("kind=auto replicas=3", "kind of framework: not set; number of services: 3")]
     public void The_answer_names_every_key_that_changes(
         string values, string expected, string before = "kind=queue")
     {

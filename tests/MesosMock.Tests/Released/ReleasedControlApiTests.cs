@@ -59,10 +59,15 @@ public sealed class ReleasedControlApiTests
 
         var today = JsonElement.Parse(await ReadCurrentAsync(file));
 
-        // The catalogue tells the truth about the one default that has changed.
-        const string Changed = "/actions/tasks force/parameters/follow-capabilities/default:";
+        // Each of these has an upgrade step in the changelog.
+        string[] changed =
+        [
+            "/actions/tasks force/parameters/follow-capabilities/default:",
+            "/actions/panic is missing",
+        ];
         Assert.All(
-            ReleasedJson.FindLosses(released, today), loss => Assert.StartsWith(Changed, loss));
+            ReleasedJson.FindLosses(released, today),
+            loss => Assert.Contains(changed, loss.StartsWith));
     }
 
     [Fact]

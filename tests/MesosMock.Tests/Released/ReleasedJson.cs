@@ -7,11 +7,12 @@ internal static class ReleasedJson
 {
     /// <summary>JSON members with human-readable text, which may change between releases. The
     /// values that a "range" allows are tested with action lines.</summary>
-    private static readonly string[] Prose = ["description", "help", "range", "summary", "title"];
+    private static readonly string[] Prose =
+        ["advice", "description", "help", "jobs", "range", "summary", "text", "title"];
 
     /// <summary>
     /// Finds what the current JSON document lacks of the released one; additions are allowed.
-    /// Objects in lists are matched by name, id or number, and other values by equality.
+    /// Objects in lists are matched by name, id, number or agents, and other values by equality.
     /// </summary>
     /// <returns>One line for each loss, with its path; none when nothing is lost.</returns>
     public static IEnumerable<string> FindLosses(
@@ -63,7 +64,7 @@ internal static class ReleasedJson
 
     private static string KeyOf(JsonElement item)
     {
-        foreach (var name in (string[])["name", "id", "number"])
+        foreach (var name in (string[])["name", "id", "number", "agent_ids"])
         {
             if (item.ValueKind == JsonValueKind.Object && item.TryGetProperty(name, out var key))
             {

@@ -1,5 +1,3 @@
-using Timer = MesosMock.Simulation.Common.Timer;
-
 namespace MesosMock.Tests.Released;
 
 /// <summary>Names in the code that users see. A type or a member may be renamed, but the names in

@@ -72,7 +72,7 @@ public sealed class ExportTests
     [InlineData("a \"b\" 'c' \\n")]
     [InlineData("\"quoted\"")]
     [InlineData("{framework} {{x}} }{")]
-    [InlineData("a\n\" }, { do = \"panic\" },\r\n#")]
+    [InlineData("a\n\" }, { do = \"heal\" },\r\n#")]
     [InlineData("\e[2J\0\u007f\u0085\u202e\u2028😀")]
     [InlineData("a), b=(c")]
     public void A_scenario_export_keeps_user_supplied_names_and_messages_unchanged(string text)
@@ -186,11 +186,11 @@ public sealed class ExportTests
     {
         _world.Cluster.Act("time step 10s");
         _world.Cluster.Advance(10 + 1200);
-        _world.Act("panic");
+        _world.Act("heal");
 
         var scenario = Export();
 
-        Assert.Contains("""{ after = "1200s", do = "panic" }""", _text);
+        Assert.Contains("""{ after = "1200s", do = "heal" }""", _text);
         Assert.Equal(TimeSpan.FromMinutes(27), scenario.Timeout);
     }
 
@@ -283,7 +283,7 @@ public sealed class ExportTests
         };
         _world = new(options.KeepingTasksRunning());
         _world.Cluster.Cluster.StartLinter(new());
-        _world.Act("panic");
+        _world.Act("heal");
 
         var text = Write([]).Scenario!.Text;
 
@@ -316,7 +316,7 @@ public sealed class ExportTests
         var rule = options.TaskRules[0] with { End = options.TaskRules[0].End.ToList() };
         _world = new(options with { TaskRules = [rule] });
         _world.Cluster.Cluster.StartLinter(new());
-        _world.Act("panic");
+        _world.Act("heal");
 
         Assert.DoesNotContain("[cluster", Write([]).Scenario!.Text);
     }

@@ -11,26 +11,26 @@ public sealed class InterpreterTests
         """;
 
     [Theory]
-    [InlineData("{ expect = 'call(KILL)' }, { do = 'panic' }", "fail pass: 1")]
+    [InlineData("{ expect = 'call(KILL)' }, { do = 'heal' }", "fail pass: 1")]
     [InlineData("{ expect = 'call(KILL)', otherwise = 'weak' }", "weak: 0")]
-    [InlineData("{ wait = 'call(KILL)' }, { do = 'panic' }", "broken skipped: 4")]
+    [InlineData("{ wait = 'call(KILL)' }, { do = 'heal' }", "broken skipped: 4")]
     [InlineData("{ expect = 'call(KILL)' }, { wait = 'call(KILL)' }", "fail broken: 1")]
-    [InlineData("{ need = 'call(KILL)' }, { do = 'panic' }", "n/a skipped: 4")]
+    [InlineData("{ need = 'call(KILL)' }, { do = 'heal' }", "n/a skipped: 4")]
     [InlineData("{ expect = 'call(KILL)' }, { need = 'call(KILL)' }", "fail n/a: 1")]
     [InlineData("{ wait = 'event(SUBSCRIBED)' }, { never = 'event(SUBSCRIBED)' }", "pass pass: 0")]
     [InlineData("{ wait = 'event(SUBSCRIBED)' }, { never = 'event(FAILURE)' },"
-        + "{ do = 'agents kill agent(S0) --detect 5s' }, { after = '1m', do = 'panic' }",
+        + "{ do = 'agents kill agent(S0) --detect 5s' }, { after = '1m', do = 'heal' }",
         "pass fail pass skipped: 1")]
-    [InlineData("{ do = 'agents kill agent(S9)' }, { do = 'panic' }", "broken skipped: 4")]
-    [InlineData("{ do = 'panic', when = 'call(KILL)' }", "broken: 4")]
+    [InlineData("{ do = 'agents kill agent(S9)' }, { do = 'heal' }", "broken skipped: 4")]
+    [InlineData("{ do = 'heal', when = 'call(KILL)' }", "broken: 4")]
     [InlineData("{ do = 'agents kill agent({agent})' }", "broken: 4")]
     [InlineData("{ expect = 'call(KILL)', within = '11m' }", "broken: 4")]
-    [InlineData("{ never = 'call(KILL)' }, { after = '5s', do = 'panic' }", "pass pass: 0")]
+    [InlineData("{ never = 'call(KILL)' }, { after = '5s', do = 'heal' }", "pass pass: 0")]
     [InlineData("{ wait = 'event(SUBSCRIBED, framework={framework})' }", "pass: 0")]
     [InlineData("{ wait = 'process(STARTED) and not process(EXITED)' }", "pass: 0")]
     [InlineData("{ do = 'fault add conn.reset --at 5s' }, { expect = 'not fault(*)' },"
         + "{ expect = 'fault(conn.reset) == 1' }", "pass pass pass: 0")]
-    [InlineData("{ wait = 'steady or call(*)' }, { do = 'panic' }, { expect = 'steady' }",
+    [InlineData("{ wait = 'steady or call(*)' }, { do = 'heal' }, { expect = 'steady' }",
         "pass pass fail: 1")]
     [InlineData("{ let = { n = 'count(agent(*))' } }, { do = 'agents add {n}' },"
         + "{ expect = 'count(agent(*)) == 4' }", "pass pass pass: 0")]
@@ -103,7 +103,7 @@ public sealed class InterpreterTests
     public void A_scenario_counts_an_extra_task_with_the_same_name_as_a_duplicate()
     {
         var stage = new TestHost("""
-            { wait = "steady" }, { never = "copies(task(*)) > 1" }, { after = "1m", do = "panic" },
+            { wait = "steady" }, { never = "copies(task(*)) > 1" }, { after = "1m", do = "heal" },
             """);
         stage.World.Launch("web.1", "web");
         stage.World.Launch("web.2", "web", agent: 1);
@@ -217,7 +217,7 @@ public sealed class InterpreterTests
     {
         var stage = Service("""
             { do = "tasks force task(state=RUNNING) FAILED --mode one", every = "2s", times = 3 },
-            { after = "9s", do = "panic" },
+            { after = "9s", do = "heal" },
             """);
 
         Assert.Equal("pass pass: 0", stage.Finish());

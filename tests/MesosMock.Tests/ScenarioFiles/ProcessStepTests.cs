@@ -77,8 +77,8 @@ public sealed class ProcessStepTests
     [InlineData("{ do = 'cluster reset' }", "would end the scenario's cluster")]
     [InlineData("{ do = 'pause' }", "pause needs its time")]
     [InlineData("{ crash = 'call(KILL)', trigger = 'pause' }", "needs a step of its own")]
-    [InlineData("{ do = 'panic', down = '1s' }", "down needs restart or pause")]
-    [InlineData("{ wait = 'steady', trigger = 'panic' }", "it is for crash")]
+    [InlineData("{ do = 'heal', down = '1s' }", "down needs restart or pause")]
+    [InlineData("{ wait = 'steady', trigger = 'heal' }", "it is for crash")]
     public void An_invalid_scenario_step_for_the_scheduler_process_is_reported(
         string step, string expected) =>
         Assert.Contains(expected, Assert.Single(Read(step).Problems));

@@ -44,23 +44,23 @@ public sealed class ScenarioReaderTests
     [InlineData("{ after = '1s' }", "has no verb")]
     [InlineData("{ do = [] }", "do is an array; allowed: a text")]
     [InlineData("{ do = 'record start x' }", "a scenario writes none")]
-    [InlineData("{ do = ['panic', 'ratio save'] }", "a scenario writes none")]
+    [InlineData("{ do = ['heal', 'ratio save'] }", "a scenario writes none")]
     [InlineData("{ do = 'fault add update.duplicat' }", "update.duplicate")]
     [InlineData("{ do = 'ratio set task_faild=0.1' }", "task_failed")]
     [InlineData("{ do = 'undo {cut}', id = 'cut' }", "{cut} is no variable")]
-    [InlineData("{ do = 'panic', times = 2 }", "times needs every")]
-    [InlineData("{ do = 'panic', every = '0s' }", "every must be above 0s")]
-    [InlineData("{ do = 'panic', within = '2s' }", "within needs a when")]
-    [InlineData("{ do = 'panic', after = 5 }", "needs a unit")]
-    [InlineData("{ do = 'panic', after = '{replicas}s' }", "only known during the run")]
-    [InlineData("{ do = 'panic', id = 'agent' }", "is built in")]
-    [InlineData("{ do = 'panic' }, { expect = 'steady' }", "before the first do")]
+    [InlineData("{ do = 'heal', times = 2 }", "times needs every")]
+    [InlineData("{ do = 'heal', every = '0s' }", "every must be above 0s")]
+    [InlineData("{ do = 'heal', within = '2s' }", "within needs a when")]
+    [InlineData("{ do = 'heal', after = 5 }", "needs a unit")]
+    [InlineData("{ do = 'heal', after = '{replicas}s' }", "only known during the run")]
+    [InlineData("{ do = 'heal', id = 'agent' }", "is built in")]
+    [InlineData("{ do = 'heal' }, { expect = 'steady' }", "before the first do")]
     [InlineData("{ wait = 'steady', late = '60s' }", "late does not go with wait")]
     [InlineData("{ expect = 'steady', late = '10s' }", "late must be longer than within")]
     [InlineData("{ expect = 'steady', otherwise = 'week' }", "weak")]
     [InlineData("{ expect = 'steady', since = 'x' }", "no earlier step")]
     [InlineData("{ never = 'not steady' }", "cannot be used in a never")]
-    [InlineData("{ do = 'panic', id = 'x' }, { never = 'call(KILL)', until = 'x' }", "no later")]
+    [InlineData("{ do = 'heal', id = 'x' }, { never = 'call(KILL)', until = 'x' }", "no later")]
     [InlineData("{ expect = 'process(ENDED)' }", "process(EXITED)")]
     [InlineData("{ let = { n = 'task(*)' } }", "must be a count")]
     [InlineData("{ never = 'event(UPDATE, reason=RECONCILATION)' }", "\"RECONCILIATION\"?")]
@@ -74,7 +74,7 @@ public sealed class ScenarioReaderTests
     {
         var loaded = Read($$"""
             variables = { a = "{{new string('x', 100_000)}}" }
-            step = [{ do = "panic", after = "{{string.Concat(Enumerable.Repeat("{a}", 50_000))}}" }]
+            step = [{ do = "heal", after = "{{string.Concat(Enumerable.Repeat("{a}", 50_000))}}" }]
             """);
 
         Assert.Contains("add over 100000 characters", Assert.Single(loaded.Problems));
@@ -134,7 +134,7 @@ public sealed class ScenarioReaderTests
     {
         const string Text = """
             variables = { pause = "1s", n = 2 }
-            step = [{ repeat = "{n}", after = "{pause}", step = [{ do = "panic" }] }]
+            step = [{ repeat = "{n}", after = "{pause}", step = [{ do = "heal" }] }]
             """;
 
         var step = ScenarioReader

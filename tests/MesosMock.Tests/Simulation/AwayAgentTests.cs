@@ -83,7 +83,7 @@ public sealed class AwayAgentTests
             TryAct(story.Advance(random.Next(70)), Failover);
         }
 
-        TryAct(story.Advance(random.Next(100)), "panic");
+        TryAct(story.Advance(random.Next(100)), "heal");
         TryAct(story.Advance(700), "agents heal all");
         story.Cluster.Subscribe(info).Acknowledges = true;
         story.Advance(700);

@@ -62,7 +62,7 @@ public sealed class BreakpointTests
 
     [Theory]
     [InlineData("undo")]
-    [InlineData("panic")]
+    [InlineData("heal")]
     [InlineData("break clear")]
     [InlineData("break clear 1")]
     public void Removing_a_breakpoint_delivers_all_messages_and_resumes_time(string line)

@@ -36,7 +36,7 @@ public sealed class EverydayTroubleTests
     [Theory]
     [InlineData("tasks unready all --for 5s")]
     [InlineData("tasks unready all", "undo")]
-    [InlineData("tasks unready all", "panic")]
+    [InlineData("tasks unready all", "heal")]
     [InlineData("tasks unready all --for 5s", "tasks ready all")]
     public void An_action_makes_the_CheckInfo_check_of_a_task_fail_for_a_while(
         params string[] lines)
@@ -114,7 +114,7 @@ public sealed class EverydayTroubleTests
 
     [Theory]
     [InlineData("undo")]
-    [InlineData("panic")]
+    [InlineData("heal")]
     [InlineData("master failover --gap 15s", "agents heal agent:S0")]
     public void Healing_or_undoing_a_maintenance_action_cancels_its_pending_window(
         params string[] lines)
@@ -131,8 +131,8 @@ public sealed class EverydayTroubleTests
 
     [Theory]
     [InlineData("undo")]
-    [InlineData("panic")]
-    public void Undo_or_panic_brings_up_a_machine_that_a_maintenance_action_took_down(string line)
+    [InlineData("heal")]
+    public void Undo_or_heal_brings_up_a_machine_that_a_maintenance_action_took_down(string line)
     {
         var story = Launch();
         var agents = story.Cluster.Simulator.AgentTable;
@@ -145,7 +145,7 @@ public sealed class EverydayTroubleTests
     }
 
     [Fact]
-    public void The_panic_action_keeps_a_maintenance_window_that_an_operator_has_moved()
+    public void The_heal_action_keeps_a_maintenance_window_that_an_operator_has_moved()
     {
         var story = Launch();
         var plan = story.Cluster.Simulator.Maintenance;
@@ -153,7 +153,7 @@ public sealed class EverydayTroubleTests
         var moved = new Unavailability { Start = story.Cluster.Now.ToTimeInfo() };
         plan.Update(new() { Windows = [plan.Schedule.Windows[0] with { Unavailability = moved }] });
 
-        story.Cluster.Act("panic");
+        story.Cluster.Act("heal");
 
         Assert.True(plan.IsScheduled(story.Agent));
     }

@@ -143,7 +143,7 @@ public sealed class HeldMessageTests
     [Theory]
     [InlineData("undo")]
     [InlineData("frameworks heal framework:demo")]
-    [InlineData("panic")]
+    [InlineData("heal")]
     public void Healing_releases_held_messages_in_order(string line)
     {
         _cluster.Act("messages hold framework:demo --type UPDATE");
@@ -204,7 +204,7 @@ public sealed class HeldMessageTests
         _cluster.Advance(300);
 
         Assert.Equal(comes, _framework.Updates.Any());
-        _cluster.Act("panic");
+        _cluster.Act("heal");
         _cluster.Advance(3000);
         Assert.NotEmpty(_framework.Updates);
     }

@@ -140,7 +140,7 @@ public sealed class ReconfigurationTests
     {
         FaultOptions[] faults = [new() { Fault = "update.duplicate" }];
         Reconfigure(options => options with { Faults = faults });
-        _cluster.Act("panic");
+        _cluster.Act("heal");
 
         Reconfigure(options => options with
         {

@@ -97,7 +97,7 @@ public sealed class SecondTroubleTests
     [Theory]
     [InlineData("new-id", "heal", "agent S0 has come back under a new id")]
     [InlineData("new-id", "new-id", "agent S0 has come back under a new id")]
-    [InlineData("drain", "restart", "agent S0 is unreachable")]
+    [InlineData("drain", "restart", "agent S0 is killed")]
     public void An_action_on_a_lost_agent_is_refused_with_the_actual_reason(
         string first, string second, string reason)
     {

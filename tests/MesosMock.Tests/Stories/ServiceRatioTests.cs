@@ -14,7 +14,7 @@ public sealed class ServiceRatioTests
     [InlineData($"{Set} --for 15s@95", 2)]
     [InlineData($"{Set}@1;{Set}@1", 1)]
     [InlineData($"{Set}@1;undo@95", 1)]
-    [InlineData($"{Set}@1;panic@95", 1)]
+    [InlineData($"{Set}@1;heal@95", 1)]
     [InlineData($"{Set}@1;ratio reset@95", 1)]
     [InlineData($"{Set}@1;ratio reset@20;undo@1", 2)]
     [InlineData($"{Set}@1;ratio set task_failed=0@20;undo@1", 2)]

@@ -15,13 +15,13 @@ public sealed class StoryExportTests
     [InlineData($"{Drop}@200;{Fail}@20", "DROPPED")]
     [InlineData($"agents partition agent(S1)@100;{Drop}@20", "DROPPED")]
     [InlineData($"agents kill agent(S1)@30;undo@30;{Drop}@20", "DROPPED")]
-    [InlineData($"fault add update.duplicate@30;panic@30;{Drop}@20", "DROPPED")]
+    [InlineData($"fault add update.duplicate@30;heal@30;{Drop}@20", "DROPPED")]
     [InlineData($"agents kill agent(S1)@30;{Fail}@20;{Drop}@20", "agents kill;DROPPED")]
     [InlineData($"fault add launch.lost --max 1@0;{Fail}@90;{Drop}@20", "DROPPED")]
     [InlineData($"frameworks silence all@120;{Drop}@20", "DROPPED")]
     [InlineData($"agents add 1@30;{Drop}@20", "agents add;DROPPED")]
     [InlineData($"fault add update.duplicate@30;{Drop}@20", "update.duplicate;DROPPED")]
-    [InlineData($"offers withhold all@30;{Drop}@20;panic@20", "withhold;DROPPED;panic")]
+    [InlineData($"offers withhold all@30;{Drop}@20;heal@20", "withhold;DROPPED;heal")]
     public void The_export_of_a_failed_recovery_has_the_actions_needed_to_reproduce_it(
         string lines, string expected)
     {
@@ -103,7 +103,7 @@ public sealed class StoryExportTests
 
     [SampledTheory(1)]
     [InlineData(Bug.None, "time stop", "Pass")]
-    [InlineData(Bug.None, "panic", "Unclear")]
+    [InlineData(Bug.None, "heal", "Unclear")]
     [InlineData(Bug.IgnoresDropped, "fault list", "Fail")]
     [InlineData(Bug.IgnoresDropped, "time stop", "Unclear")]
     public async Task A_failure_replay_is_unclear_if_a_user_action_may_have_caused_the_result(

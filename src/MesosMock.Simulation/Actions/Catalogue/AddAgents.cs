@@ -41,8 +41,7 @@ internal sealed class AddAgents : ClusterAction
         }
 
         context.Details.Targets = TargetNames.Of(TargetKind.Agent, added, context);
-        var names = Counts.Of(added, SelectorMatcher.ShortIdOf, "agent");
-        return ActionOutcome.Done($"{names} added") with
+        return ActionOutcome.Done with
         {
             Touched =
                 [.. added.Select(agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value))],

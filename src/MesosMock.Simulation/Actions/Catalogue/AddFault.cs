@@ -47,7 +47,11 @@ internal sealed class AddFault : ClusterAction
         options = FaultDurations.PassOn(options, context.Arguments.Text(FaultDurations.For));
         if (FaultDurations.FindEarlyHealing(options) is { } problem)
         {
-            return ActionRefusal.Bad(problem).With(new SentenceFacts.EndsTooEarly());
+            return ActionRefusal.Invalid(new(problem)
+            {
+                FormText = "the duration would end the fault before it acts; "
+                    + "make it longer, or leave it empty",
+            });
         }
 
         var facts = DescribeTargets(options, simulator);
@@ -63,8 +67,8 @@ internal sealed class AddFault : ClusterAction
 
         var number = rule!.Number; // without a problem, the rule was added
         NameRule(rule, context);
-        var added = Describe(rule, context);
-        return ActionOutcome.Done($"fault {number} {added}") with
+        AddRemarks(rule, context);
+        return ActionOutcome.Done with
         {
             Facts = (rule.FailedAgents ?? facts) with { RuleAdded = number },
             UndoAction = $"fault heal {number}",
@@ -137,30 +141,26 @@ internal sealed class AddFault : ClusterAction
         return pairs;
     }
 
-    private static string Describe(FaultRule rule, ActionContext context)
+    private static void AddRemarks(FaultRule rule, ActionContext context)
     {
         var options = context.Simulator.Options;
         var fault = rule.Definition;
-        var text = $"added: {RecordedTitles.Of(fault)}";
         if (options.Capacity == CapacityMode.Infinite && fault.NeedsFiniteCapacity is { } part)
         {
-            text += context.Remark(
-                new($"{part} {FiniteCapacity.Hint}", new SentenceFacts.InfiniteCapacity(part)));
+            context.Remark($"{part} {FiniteCapacity.Needed}");
         }
 
         if (fault.FindMissingRequirement(options) is { } requirement)
         {
-            text += context.Remark(requirement);
+            context.Remark(requirement);
         }
 
         var isModeGiven = context.Arguments.Given.Contains(ActionNames.Mode.Name);
-        if (isModeGiven && FaultRule.DescribeIgnoredMode(rule.Options) is { } note)
+        if (isModeGiven && FaultRule.DescribeIgnoredMode(rule.Options) is not null)
         {
-            text += context.Remark(
-                new(note, new SentenceFacts.OfField("mode", " does not limit this fault")));
+            context.Remark(ActionSentence.OfField("mode", " does not limit this fault"));
         }
 
-        var ignored = IgnoredParameters.Find(rule.Options, options);
-        return text + string.Concat(ignored.Select(context.Remark));
+        context.Details.Remarks.AddRange(IgnoredParameters.Find(rule.Options, options));
     }
 }

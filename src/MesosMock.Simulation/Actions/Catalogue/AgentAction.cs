@@ -30,10 +30,10 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             Refuse = (agent, _) => agent.Outage?.Kind == AgentOutageKind.Killed
-                ? AgentRefusals.OfKilled(agent)
+                ? AgentRefusals.Already(agent, AgentCondition.Killed)
                 : AgentRefusals.OfEnded(agent),
             Forecast = ForecastKill,
-            Describe = (agents, context) => $"killed; {Affected(agents, context)}",
+            Prepare = CountAffected,
             Act = (agent, context) => context.Simulator.AgentOutages.Kill(
                 agent,
                 AgentParameters.DetectionOf(context),
@@ -67,13 +67,7 @@ internal sealed class AgentAction(ActionInfo info)
                 ? null
                 : AgentRefusals.Already(agent, AgentCondition.Partitioned),
             Forecast = ForecastPartition,
-            Describe = (agents, context) =>
-            {
-                var end = context.Arguments.OptionalDistribution(ReturnAfter) is { } time
-                    ? $"back in {time}"
-                    : "for good";
-                return $"partitioned, {end}; {Affected(agents, context)}";
-            },
+            Prepare = CountAffected,
             Act = Partition,
             EffectOn = AgentEffects.OfOutage,
             UndoneBy = _ => "agents heal",
@@ -93,9 +87,7 @@ internal sealed class AgentAction(ActionInfo info)
         {
             Refuse = (agent, _) => AgentRefusals.UnlessReachable(agent),
             Forecast = ForecastRestart,
-            Describe = (agents, context) => "restarting, back in "
-                + $"{context.Arguments.Words(AgentParameters.Down.Name)}; "
-                + Affected(agents, context),
+            Prepare = CountAffected,
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.Restart(agent, AgentParameters.DownOf(context)),
             EffectOn = AgentEffects.OfOutage,
@@ -119,9 +111,7 @@ internal sealed class AgentAction(ActionInfo info)
         {
             Refuse = AgentRefusals.OfStart,
             Forecast = ForecastNewId,
-            Describe = (agents, context) => "gone, back under a new id in "
-                + $"{context.Arguments.Words(AgentParameters.Down.Name)}; "
-                + Affected(agents, context),
+            Prepare = CountAffected,
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.LoseId(agent, AgentParameters.DownOf(context)),
         },
@@ -141,7 +131,7 @@ internal sealed class AgentAction(ActionInfo info)
             Refuse = (agent, _) =>
                 agent.IsPresent ? null : AgentRefusals.Already(agent, AgentCondition.Gone),
             Forecast = (agents, _) => ForecastGone(agents),
-            Describe = (agents, context) => $"marked gone; {Affected(agents, context)}",
+            Prepare = CountAffected,
             Act = (agent, context) => context.Simulator.Agents.Losses.MarkGone(agent),
         }),
         OperatorAction.Of(new(new ActionInfo(
@@ -169,7 +159,7 @@ internal sealed class AgentAction(ActionInfo info)
                 ? $"drains {Names(agents)}: {Offers(agents)} taken back, "
                     + $"{Counts.Of(TaskForecast.Living(agents).Count(), "task")} killed"
                 : null,
-            Describe = (agents, context) => $"draining; {Affected(agents, context)}",
+            Prepare = CountAffected,
             Act = (agent, context) => context.Simulator.Agents.BeginDrain(
                 agent,
                 context.Arguments.OptionalDuration(Grace),
@@ -197,7 +187,7 @@ internal sealed class AgentAction(ActionInfo info)
             Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)
                 ? $"offers {Names(agents)} to nobody: {Offers(agents)} taken back, tasks run on"
                 : null,
-            Describe = (agents, context) => $"deactivated; {Affected(agents, context)}",
+            Prepare = CountAffected,
             Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: false),
             EffectOn = AgentEffects.OfDeactivation,
             UndoneBy = _ => "agents reactivate",
@@ -223,7 +213,6 @@ internal sealed class AgentAction(ActionInfo info)
             Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)
                 ? $"offers {Names(agents)} again"
                 : null,
-            Describe = (_, _) => "reactivated",
             Act = Reactivate,
             UndoneBy = _ => "agents deactivate",
         }),
@@ -245,7 +234,7 @@ internal sealed class AgentAction(ActionInfo info)
             Refuse = (agent, _) => AgentRefusals.UnlessReachable(agent),
             Forecast = (agents, _) => $"removes {Names(agents)}: "
                 + AgentForecast.OfLoss(agents, static _ => TaskState.Lost, "at once"),
-            Describe = (agents, context) => $"removed; {Affected(agents, context)}",
+            Prepare = CountAffected,
             Act = (agent, context) => context.Simulator.Agents.Unregister(agent),
         },
     ];
@@ -287,7 +276,6 @@ internal sealed class AgentAction(ActionInfo info)
         },
         LeavesAsItIs = (agent, context) =>
             agent.Total.Revocable.IsEmpty && RevocableOf(context).IsEmpty,
-        Describe = (_, context) => $"revocable: {context.Arguments.Required(Revocable)}",
         Act = (agent, context) =>
             context.Simulator.Oversubscription.Change(agent, RevocableOf(context)),
     };
@@ -305,7 +293,7 @@ internal sealed class AgentAction(ActionInfo info)
     })
     {
         Refuse = RefuseHeal,
-        ActOnAll = (agents, context) => $"healed{HealAll(agents, context)}",
+        ActOnAll = HealAll,
     };
 
     /// <summary>The actions that select offers but act on those offers' agents.</summary>
@@ -329,7 +317,6 @@ internal sealed class AgentAction(ActionInfo info)
                 : AgentRefusals.UnlessPresent(agent),
             Forecast = (agents, _) =>
                 $"offers {Names(agents)} to nobody from now on; outstanding offers stay",
-            Describe = (_, _) => "withheld",
             Act = (agent, _) => agent.IsWithheld = true,
             EffectOn = (agent, _) => new(() => agent.KeepsItsId && agent.IsWithheld),
             UndoneBy = _ => "offers release",
@@ -350,7 +337,6 @@ internal sealed class AgentAction(ActionInfo info)
             Refuse = (agent, _) =>
                 agent.IsWithheld ? null : $"agent {NameOf(agent)} is not withheld",
             Forecast = (agents, _) => $"offers {Names(agents)} again",
-            Describe = (_, _) => "released",
             Act = (agent, context) => Release(agent, context.Simulator),
             UndoneBy = _ => "offers withhold",
         },
@@ -378,7 +364,7 @@ internal sealed class AgentAction(ActionInfo info)
     protected override bool CanForecast(IReadOnlyList<Agent> targets) =>
         targets.Sum(agent => (long)agent.Tasks.Count) <= TaskForecast.TasksMax;
 
-    private static ActionSentence? ForecastKill(IReadOnlyList<Agent> agents, ActionContext context)
+    private static string? ForecastKill(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var timeout = context.Simulator.Options.AgentReregisterTimeout;
         var mayBeEarlier = AgentParameters.DetectionIfCertain(context) > timeout;
@@ -392,7 +378,7 @@ internal sealed class AgentAction(ActionInfo info)
         return $"kills {Names(agents)}: {losses}";
     }
 
-    private static ActionSentence? ForecastPartition(
+    private static string? ForecastPartition(
         IReadOnlyList<Agent> agents, ActionContext context)
     {
         var when = AgentForecast.WhenUnreachable(context);
@@ -400,7 +386,7 @@ internal sealed class AgentAction(ActionInfo info)
         var returnAfter = context.Arguments.OptionalDistribution(ReturnAfter);
         if (returnAfter is null)
         {
-            return $"cuts {Names(agents)} off: {losses}";
+            return $"partitions {Names(agents)}: {losses}";
         }
 
         var detection = AgentParameters.DetectionIfCertain(context);
@@ -411,8 +397,8 @@ internal sealed class AgentAction(ActionInfo info)
 
         var duration = returnAfter.Sample(0); // It is constant, so any draw will do.
         return duration < detection
-            ? $"cuts {Names(agents)} off for {SpanText.Exact(duration)}: no task is lost"
-            : $"cuts {Names(agents)} off: {losses}; back {TaskForecast.After(duration)}";
+            ? $"partitions {Names(agents)} for {SpanText.Exact(duration)}: no task is lost"
+            : $"partitions {Names(agents)}: {losses}; back {TaskForecast.After(duration)}";
     }
 
     private static void Partition(Agent agent, ActionContext context)
@@ -430,7 +416,7 @@ internal sealed class AgentAction(ActionInfo info)
         simulator.AgentOutages.Partition(agent, detection, duration);
     }
 
-    private static ActionSentence? ForecastRestart(
+    private static string? ForecastRestart(
         IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
@@ -438,7 +424,7 @@ internal sealed class AgentAction(ActionInfo info)
         return isBackInTime ? $"restarts {Names(agents)}: {AgentForecast.OfRestart(agents)}" : null;
     }
 
-    private static ActionSentence? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)
+    private static string? ForecastNewId(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var down = AgentParameters.DownOf(context);
         var isBackInTime = context.Simulator.AgentOutages.AreBackInTime(agents, down);
@@ -451,7 +437,7 @@ internal sealed class AgentAction(ActionInfo info)
         return $"brings {Names(agents)} back under a new id: {losses}";
     }
 
-    private static ActionSentence? ForecastGone(IReadOnlyList<Agent> agents)
+    private static string? ForecastGone(IReadOnlyList<Agent> agents)
     {
         if (!agents.All(agent => agent.IsRegistered))
         {
@@ -484,20 +470,18 @@ internal sealed class AgentAction(ActionInfo info)
         return isWell ? AgentRefusals.OfWell(agent) : AgentRefusals.OfStart(agent, context);
     }
 
-    /// <returns>The remarks after the effect.</returns>
-    private static string HealAll(IReadOnlyList<Agent> agents, ActionContext context)
+    private static void HealAll(IReadOnlyList<Agent> agents, ActionContext context)
     {
-        var remark = FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
+        FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
         var endsWindows = context.Undone is null or { Info.SchedulesOutage: true };
-        if (endsWindows && MaintenanceAction.CallOff(agents, context.Simulator) is { } calledOff)
+        if (endsWindows && MaintenanceAction.CallOff(agents, context.Simulator))
         {
-            remark += $"; {calledOff}";
             context.Details.AlsoEnded.Add($"maintenance of {context.Details.Targets.Short}");
         }
 
         if (context.Undone is { Info.SchedulesOutage: true })
         {
-            return remark;
+            return;
         }
 
         foreach (var agent in agents.Where(CanReturn))
@@ -508,8 +492,6 @@ internal sealed class AgentAction(ActionInfo info)
                 AgentEffects.EndAllOutages(agent, context);
             }
         }
-
-        return remark;
     }
 
     private static void Reactivate(Agent agent, ActionContext context)
@@ -546,14 +528,10 @@ internal sealed class AgentAction(ActionInfo info)
     private static string Offers(IEnumerable<Agent> agents) =>
         Counts.Of(agents.Sum(agent => agent.Offers.Count), "offer");
 
-    /// <summary>Counts tasks and offers of the agents before the action, for both answers.
-    /// </summary>
-    public static string Affected(IReadOnlyList<Agent> agents, ActionContext context)
+    public static void CountAffected(IReadOnlyList<Agent> agents, ActionContext context)
     {
-        var details = context.Details;
-        details.Tasks = agents.Sum(agent => agent.Tasks.Count);
-        details.Offers = agents.Sum(agent => agent.Offers.Count);
-        return $"{Counts.Of(details.Tasks, "task")}, {Offers(agents)} affected";
+        context.Details.Tasks = agents.Sum(agent => agent.Tasks.Count);
+        context.Details.Offers = agents.Sum(agent => agent.Offers.Count);
     }
 
     private static TargetFaults FaultsOf(ActionContext context) =>

@@ -42,9 +42,7 @@ internal static class AgentParameters
         var time = DurationText.Format(detection);
         return context.Arguments.Has(Detect.Name)
             ? ActionSentence.OfField(Detect.Name, $" has no effect: {Unnoticed}")
-            : new(
-                $"{Unnoticed}, which takes {time}; raise --return-after",
-                new SentenceFacts.Unnoticed(time, AgentAction.ReturnAfter));
+            : IgnoredSettings.OfUnnoticed(time, AgentAction.ReturnAfter);
     }
 
     /// <summary>How long the master takes to detect the lost agent; null if that time is

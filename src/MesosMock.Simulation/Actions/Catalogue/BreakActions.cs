@@ -92,20 +92,18 @@ internal static class BreakActions
         },
     ];
 
-    /// <summary>Describes the outcome of an attempt to resume a stopped cluster.</summary>
-    public static string DescribeGoingOn(ActionContext context)
+    /// <summary>Notes the outcome of an attempt to resume a stopped cluster.</summary>
+    public static void NoteGoingOn(ActionContext context)
     {
-        var next = context.Simulator.Messages.NextStopped?.View;
         context.Details.GoesOn = true;
-        context.Details.NextStop = next;
-        return next is null ? "time goes on" : $"stopped again at {next.Text} {next.Way}";
+        context.Details.NextStop = context.Simulator.Messages.NextStopped?.View;
     }
 
     private static ActionOutcome Stop(ActionContext context)
     {
         var breakpoints = context.Simulator.Breakpoints;
         breakpoints.Stop();
-        return ActionOutcome.Done("time is paused, and so are the framework's time limits") with
+        return ActionOutcome.Done with
         {
             UndoAction = ResumeTime,
             Effects = [new(() => breakpoints.IsStopped)],
@@ -122,13 +120,12 @@ internal static class BreakActions
 
         var added = breakpoints.All[^1];
         context.Details.Name = added.Title;
-        var effect = $"breakpoint {added.Number} set at {added.Text}";
         if (added.IsMet)
         {
-            effect += context.Remark("that holds now, so it stops when it becomes true again");
+            context.Remark("that holds now, so it stops when it becomes true again");
         }
 
-        return ActionOutcome.Done(effect) with
+        return ActionOutcome.Done with
         {
             UndoAction = added.View.ClearLine,
             Warning = added.FindWarning(),
@@ -140,7 +137,7 @@ internal static class BreakActions
     {
         var next = context.Simulator.Messages.NextStopped!; // not refused
         var reply = context.Simulator.Messages.Send(next);
-        return MessageActions.Sent(next, "delivered", reply, context);
+        return MessageActions.Sent(next, reply, context);
     }
 
     private static ActionOutcome Remove(ActionContext context)
@@ -150,13 +147,13 @@ internal static class BreakActions
         var number = context.Arguments.OptionalInteger(Number);
         context.Details.Name = breakpoints.All.FirstOrDefault(one => one.Number == number)?.Title
             ?? "";
-        var count = breakpoints.Remove(number);
-        context.Details.Count = count;
-        var subject = number is null ? Counts.Of(count, "breakpoint") : $"breakpoint {number}";
-        var effect = $"{subject} removed";
-        return breakpoints.Current == stoodAt
-            ? ActionOutcome.Done(effect)
-            : ActionOutcome.Done($"{effect}; {DescribeGoingOn(context)}");
+        context.Details.Count = breakpoints.Remove(number);
+        if (breakpoints.Current != stoodAt)
+        {
+            NoteGoingOn(context);
+        }
+
+        return ActionOutcome.Done;
     }
 
     private static ActionSentence? RefuseMissing(ActionContext context)

@@ -161,8 +161,7 @@ internal static class ClusterActions
             Act = context =>
             {
                 var next = context.Simulator.Timers.FindNextEvent()!.Value; // not refused
-                var outcome = Jump(next - context.Simulator.Now, context);
-                return outcome with { Effect = $"{outcome.Effect} to the next event" };
+                return Jump(next - context.Simulator.Now, context);
             },
         },
         new(new ActionInfo(
@@ -191,7 +190,7 @@ internal static class ClusterActions
 
     /// <summary>Asks the program that hosts the mock for a fresh cluster.</summary>
     public static ActionOutcome ReplaceCluster(Effect request, ActionContext context) =>
-        context.Simulator.AskHost(request) ?? ActionOutcome.Done("a fresh cluster starts") with
+        context.Simulator.AskHost(request) ?? ActionOutcome.Done with
         {
             Facts = new ActionFacts { NeedsSupervisor = true, ReplacesCluster = true },
         };
@@ -225,21 +224,17 @@ internal static class ClusterActions
             CultureInfo.InvariantCulture,
             $"fault add master.failover --for {ruleDuration.TotalSeconds:0.###}s {parameters}");
         var outcome = context.Simulator.Actions.Run(line, context);
-        var leader = next ?? candidates.FirstOrDefault();
-        context.Details.NextLeader = leader;
+        context.Details.NextLeader = next ?? candidates.FirstOrDefault();
 
-        // The remarks of the fault name its parameters, and the effect has none of them.
+        // The remarks of the fault name its parameters, and the action has none of them.
         context.Details.Remarks.Clear();
-        var who = leader is null ? "another master" : $"master {leader}";
-        return outcome.Refusal is null
-            ? outcome with { Effect = $"{who} leads in {gap}" }
-            : outcome;
+        return outcome;
     }
 
     private static ActionOutcome Pause(Simulator simulator)
     {
         simulator.SetClock(simulator.Clock with { IsPaused = true });
-        return ActionOutcome.Done("time is paused") with
+        return ActionOutcome.Done with
         {
             UndoAction = "time resume",
             Effects = [new(() => simulator.Clock.IsPaused)],
@@ -262,7 +257,7 @@ internal static class ClusterActions
             return refusal;
         }
 
-        return ActionOutcome.Done($"the journal is recorded in {name}") with
+        return ActionOutcome.Done with
         {
             UndoAction = "record stop",
             IsInEffect = Records,
@@ -275,7 +270,7 @@ internal static class ClusterActions
     private static ActionOutcome StopRecord(ActionContext context)
     {
         var refusal = context.Simulator.RecordJournal(file: null);
-        return refusal ?? ActionOutcome.Done("the record is over");
+        return refusal ?? ActionOutcome.Done;
     }
 
     private static ActionOutcome Resume(ActionContext context)
@@ -284,7 +279,8 @@ internal static class ClusterActions
         var undoLine = breakpoints.IsStopped ? BreakActions.StopTime : "time pause";
         var wasAtBreakpoint = breakpoints.Current is not null;
         breakpoints.GoOn();
-        return ActionOutcome.Done(BreakActions.DescribeGoingOn(context)) with
+        BreakActions.NoteGoingOn(context);
+        return ActionOutcome.Done with
         {
             UndoAction = wasAtBreakpoint ? null : undoLine,
         };
@@ -306,7 +302,7 @@ internal static class ClusterActions
     private static ActionOutcome Jump(TimeSpan span, ActionContext context)
     {
         context.Simulator.Emit(new Effect.SkipTime(span));
-        return ActionOutcome.Done($"time jumps by {DurationText.Format(span)}") with
+        return ActionOutcome.Done with
         {
             Facts = new ActionFacts { TimeJump = span },
         };
@@ -318,8 +314,7 @@ internal static class ClusterActions
         var speed = context.Arguments.Number(Factor);
         context.Simulator.SetClock(clock with { Speed = speed });
         var isNewAndUnusual = speed is not 1 && !speed.Equals(clock.Speed);
-        var runs = clock.IsPaused ? "time is paused, and goes on" : "time runs";
-        return ActionOutcome.Done($"{runs} at {Text(speed)}x; was {Text(clock.Speed)}x") with
+        return ActionOutcome.Done with
         {
             UndoAction = $"time speed {Text(clock.Speed)}",
             IsInEffect = HasSpeed,

@@ -15,11 +15,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             "Arms the rule: it fires at its times or opportunities.")
         {
             AppliesTo = rule => rule.State != FaultState.Armed,
-            Act = (rule, _) =>
-            {
-                rule.Arm();
-                return "armed";
-            },
+            Act = (rule, _) => rule.Arm(),
             UndoneBy = "fault disarm",
         },
         new(
@@ -28,14 +24,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             "fire fault",
             "Fires the rule now, or at its next opportunity, at any probability above 0.")
         {
-            Act = (rule, details) =>
-            {
-                var targetCount = rule.Fire();
-                details.Count = targetCount;
-                return targetCount > 0
-                    ? $"fired on {Counts.Of(targetCount, "target")}"
-                    : "fires at its next opportunity";
-            },
+            Act = (rule, details) => details.Count = rule.Fire(),
             UndoneBy = Heal,
         },
         new(
@@ -45,11 +34,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             "Stops the rule from firing; its effects stay.")
         {
             AppliesTo = rule => rule.State != FaultState.Disarmed,
-            Act = (rule, _) =>
-            {
-                rule.Disarm();
-                return "disarmed";
-            },
+            Act = (rule, _) => rule.Disarm(),
             UndoneBy = "fault arm",
         },
         new(
@@ -58,11 +43,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             "undo fault",
             "Stops the rule, and undoes its effects as far as possible.")
         {
-            Act = (rule, _) =>
-            {
-                rule.Heal();
-                return "healed";
-            },
+            Act = (rule, _) => rule.Heal(),
         },
     ];
 
@@ -76,11 +57,13 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     {
         Act = context =>
         {
-            var rules = context.Simulator.Faults.Rules.Where(rule => !rule.IsOver)
-                .Select(rule => $"{rule.Number} {rule.Options.Fault} "
-                    + $"{rule.State.ToString().ToLowerInvariant()}, fired {rule.Fired}")
-                .ToArray();
-            return ActionOutcome.Done(rules.Length > 0 ? string.Join("; ", rules) : "no faults");
+            context.Details.Rules =
+            [
+                .. from rule in context.Simulator.Faults.Rules
+                   where !rule.IsOver
+                   select new ListedRule(rule.Number, rule.Options.Fault, rule.State, rule.Fired),
+            ];
+            return ActionOutcome.Done;
         },
     };
 
@@ -90,18 +73,14 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         Parameters = [Required(Number, ParameterType.Integer, "the rule's number")],
         Undo = UndoKind.Healing,
         DescribeIgnored = context => role == ActionRole.Failure && IsSwitchedOff(context)
-            ? new(
-                "the rule has no effect with probability=0",
-                new SentenceFacts.OfField("probability", " is 0, so the fault has no effect"))
+            ? ActionSentence.OfField("probability", " is 0, so the fault has no effect")
             : null,
     };
 
     /// <summary>Whether the action applies to a fault rule that has not ended.</summary>
     public Func<FaultRule, bool> AppliesTo { get; init; } = _ => true;
 
-    /// <summary>Applies the action to a fault rule, and returns the result text that follows the
-    /// rule's number.</summary>
-    public required Func<FaultRule, ActionDetails, string> Act { get; init; }
+    public required Action<FaultRule, ActionDetails> Act { get; init; }
 
     /// <summary>The action that undoes this action for the same rule; null for none.</summary>
     public string? UndoneBy { get; init; }
@@ -110,13 +89,15 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     {
         var rule = context.Simulator.Faults.Find(context.Arguments.Integer(Number))!; // not refused
         context.Details.Name = rule.Name;
-        var effect = Act(rule, context.Details);
-        return ActionOutcome.Done($"fault {rule.Number} {effect}") with
+        Act(rule, context.Details);
+        return ActionOutcome.Done with
         {
             UndoAction = UndoneBy is { } undo ? $"{undo} {rule.Number}" : null,
             Effects = role == ActionRole.Failure ? [EffectOf(rule, UndoneBy == Heal)] : [],
         };
     }
+
+    public static string WordOf(FaultState state) => state.ToString().ToLowerInvariant();
 
     /// <param name="rule">A rule that an action has added, armed or fired.</param>
     /// <param name="endsByHealing">Whether the action's undo heals it, and not only disarms it.
@@ -143,11 +124,14 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
                 NearestName.FindAll($"{number}", known));
         }
 
-        var state = rule.State.ToString().ToLowerInvariant();
-        var facts = new SentenceFacts.OfRule(rule.Name, rule.IsOver ? null : state);
-        return !rule.IsOver && AppliesTo(rule)
+        if (rule.IsOver)
+        {
+            return ActionRefusal.Impossible(UndoText.OfOver(rule.Name));
+        }
+
+        return AppliesTo(rule)
             ? null
-            : ActionRefusal.Impossible($"fault {number} is {state}").With(facts);
+            : ActionRefusal.Impossible($"{WordOf(rule.State)} already: {rule.Name}");
     }
 
     private static bool IsSwitchedOff(ActionContext context) =>
@@ -163,22 +147,14 @@ internal sealed class TargetFaults(ActionContext context, FaultTargetKind kind)
 
     /// <summary>Heals the fault rules that affect only the targets being healed. An undo heals
     /// none, since other actions have added them.</summary>
-    /// <returns>A text about the rules that stay active, since they also affect other
-    /// targets.</returns>
-    public string Heal(IEnumerable<FaultSubject> subjects)
+    public void Heal(IEnumerable<FaultSubject> subjects)
     {
         var healed = subjects.ToArray();
         var texts = healed.Select(subject => subject.Text).ToHashSet(StringComparer.Ordinal);
-        var remaining = new List<int>();
         foreach (var rule in ActiveRules.Where(ConcernsHealed).ToArray())
         {
             var concernsOthers = FaultTargets.All(kind, context.Simulator)
                 .Any(subject => !texts.Contains(subject.Text) && rule.Concerns(subject));
-            if (concernsOthers)
-            {
-                remaining.Add(rule.Number);
-            }
-
             var goesOn = concernsOthers || context.Undone is not null;
             if (rule.IsActive)
             {
@@ -191,13 +167,6 @@ internal sealed class TargetFaults(ActionContext context, FaultTargetKind kind)
                 rule.Heal();
             }
         }
-
-        return remaining.Count switch
-        {
-            0 => "",
-            1 => $"; fault {remaining[0]} concerns others and goes on",
-            _ => $"; {remaining.Count} faults concern others and go on",
-        };
 
         bool ConcernsHealed(FaultRule rule) => healed.Any(subject => rule.Concerns(subject));
     }

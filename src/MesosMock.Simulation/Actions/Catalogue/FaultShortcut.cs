@@ -43,7 +43,7 @@ internal sealed class FaultShortcut(
 
     public override ActionOutcome Run(ActionContext context)
     {
-        var launched = FindLaunched(context);
+        var waitsForLaunch = IsTooLate(context);
         var id = FaultIdOf(context);
         var line = $"fault add {id} {WriteTargets(context)}";
 
@@ -77,17 +77,7 @@ internal sealed class FaultShortcut(
             NameRule(context.Simulator.Faults.Find(number)!, context); // just added
         }
 
-        if (launched is [])
-        {
-            return outcome;
-        }
-
-        var works = string.Join(", ", launched.Select(task => task.Info.Name).Distinct().Order());
-        return outcome with
-        {
-            Effect = $"for the next launch of {works}: {outcome.Effect}",
-            Facts = outcome.Facts with { WaitsForLaunch = true },
-        };
+        return outcome with { Facts = outcome.Facts with { WaitsForLaunch = waitsForLaunch } };
     }
 
     /// <summary>Agents and frameworks must exist before the action. A fault rule for tasks is
@@ -236,7 +226,7 @@ internal sealed class FaultShortcut(
             new("task", ParameterType.Text, "only messages about these tasks, such as web-*")),
     ];
 
-    /// <summary>The user has not seen the fault's id, so screens name the rule after the action.
+    /// <summary>The user has not seen the fault's id, so the rule is named after the action.
     /// </summary>
     private void NameRule(FaultRule rule, ActionContext context)
     {
@@ -298,22 +288,21 @@ internal sealed class FaultShortcut(
         return tasks.Length < count ? [] : context.Pick(tasks, task => task.DrawKey);
     }
 
-    /// <summary>The targets, if the fault comes too late for all of them, and so is aimed at their
-    /// replacements; else none.</summary>
-    private IReadOnlyList<ClusterTask> FindLaunched(ActionContext context)
+    /// <summary>Whether the fault comes too late for all its targets, and so is aimed at their
+    /// replacements.</summary>
+    private bool IsTooLate(ActionContext context)
     {
         var selectsExistingTasks = info.Targets == TargetKind.Task
             && context.Line.Selectors.All(selector => selector.SelectsExistingTasks);
         if (!selectsExistingTasks)
         {
-            return [];
+            return false;
         }
 
         var found = context.FindTargets<ClusterTask>(TargetKind.Task).Found;
         var definition = DefinitionOf(FaultIdOf(context));
-        return found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task))
-            ? []
-            : found;
+        return found.Count > 0
+            && !found.Any(task => task.Stage == TaskStage.Ended || definition.CanStillAffect(task));
     }
 
     private string FaultIdOf(ActionContext context) =>

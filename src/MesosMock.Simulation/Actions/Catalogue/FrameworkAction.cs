@@ -25,7 +25,6 @@ internal sealed class FrameworkAction(ActionInfo info)
         {
             Refuse = RefuseDisconnected,
             Forecast = ForecastDisconnect,
-            Describe = (_, _) => "disconnected",
             Act = (framework, context) => context.Simulator.Frameworks.CloseStream(framework),
         },
         new(new ActionInfo(
@@ -41,7 +40,6 @@ internal sealed class FrameworkAction(ActionInfo info)
         {
             Refuse = RefuseDisconnected,
             Forecast = ForecastDisconnect,
-            Describe = (_, _) => "reset",
             Act = (framework, context) =>
                 context.Simulator.Frameworks.Cut(framework, StreamCut.Rst),
         },
@@ -61,9 +59,6 @@ internal sealed class FrameworkAction(ActionInfo info)
             Refuse = (framework, _) => framework.IsStarved ? RefuseStarved(framework) : null,
             Forecast = (frameworks, _) =>
                 $"offers {Names(frameworks)} nothing new; outstanding offers stay",
-            Describe = (_, context) => context.Arguments.OptionalDuration(For) is null
-                ? "offered nothing new"
-                : $"offered nothing new for {context.Arguments.Words(For)}",
             Act = (framework, context) =>
             {
                 var end = new StarvationEnd(framework);
@@ -93,7 +88,6 @@ internal sealed class FrameworkAction(ActionInfo info)
         {
             Refuse = RefuseDisconnected,
             Forecast = ForecastDisconnect,
-            Describe = (_, _) => "told ERROR and disconnected",
             Act = (framework, context) =>
                 context.Simulator.Frameworks.Fail(framework, context.Arguments.Required(Text)),
         },
@@ -112,7 +106,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         })
         {
             Forecast = ForecastRemoval,
-            Describe = (frameworks, context) => $"expired; {Ended(frameworks, context)}",
+            Prepare = CountTasks,
             Act = (framework, context) =>
             {
                 context.Simulator.Frameworks.CloseStream(framework);
@@ -133,7 +127,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         })
         {
             Forecast = ForecastRemoval,
-            Describe = (frameworks, context) => $"removed; {Ended(frameworks, context)}",
+            Prepare = CountTasks,
             Act = (framework, context) => context.Simulator.Frameworks.Remove(framework),
         },
         new(new ActionInfo(
@@ -149,19 +143,15 @@ internal sealed class FrameworkAction(ActionInfo info)
             Refuse = (framework, context) =>
                 framework.IsStarved || FaultsOf(context).Affects(FaultSubject.Of(framework))
                     ? null
-                    : new(
-                        $"framework {NameOf(framework)} is well already",
-                        new SentenceFacts.NoFailure(TargetKind.Framework, NameOf(framework))),
+                    : $"framework {NameOf(framework)} has no failure to undo",
             ActOnAll = (frameworks, context) =>
             {
-                var remark = FaultsOf(context).Heal(frameworks.Select(FaultSubject.Of));
+                FaultsOf(context).Heal(frameworks.Select(FaultSubject.Of));
                 context.Details.HasEndedOutage = frameworks.Any(framework => framework.IsStarved);
                 foreach (var framework in frameworks)
                 {
                     ResumeOffers(framework, context.Simulator);
                 }
-
-                return $"healed{remark}";
             },
         },
     ];
@@ -185,8 +175,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         framework.IsConnected ? null : $"framework {NameOf(framework)} is not connected";
 
     private static ActionSentence RefuseStarved(Framework framework) => new ActionSentence(
-        $"framework {NameOf(framework)} is offered nothing already",
-        new SentenceFacts.OffersWithheld(NameOf(framework))).OfActiveFailure();
+        $"offers to framework {NameOf(framework)} are stopped already").OfActiveFailure();
 
     private static ActionEffect EffectOfPause(Framework framework, ActionContext context)
     {
@@ -199,7 +188,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         };
     }
 
-    private static ActionSentence ForecastDisconnect(
+    private static string ForecastDisconnect(
         IReadOnlyList<Framework> frameworks, ActionContext context)
     {
         var names = Names(frameworks);
@@ -219,7 +208,7 @@ internal sealed class FrameworkAction(ActionInfo info)
         return $"disconnects {names}: {Killed(frameworks)} unless back in {timeout}";
     }
 
-    private static ActionSentence ForecastRemoval(
+    private static string ForecastRemoval(
         IReadOnlyList<Framework> frameworks, ActionContext context) =>
         $"removes {Names(frameworks)} for good: {Killed(frameworks)}";
 
@@ -231,17 +220,11 @@ internal sealed class FrameworkAction(ActionInfo info)
     /// <summary>Counts the frameworks' tasks that an action kills, as text such as <c>4 tasks
     /// killed</c>.</summary>
     private static string Killed(IEnumerable<Framework> frameworks) =>
-        TasksKilled(frameworks.Sum(framework => framework.TaskCounts.Living));
+        $"{Counts.Of(frameworks.Sum(framework => framework.TaskCounts.Living), "task")} killed";
 
-    /// <summary>A text such as <c>4 tasks killed</c>, whose count includes terminal tasks with
-    /// unacknowledged updates.</summary>
-    private static string Ended(IEnumerable<Framework> frameworks, ActionContext context)
-    {
+    /// <summary>The count includes terminal tasks with unacknowledged updates.</summary>
+    private static void CountTasks(IReadOnlyList<Framework> frameworks, ActionContext context) =>
         context.Details.Tasks = frameworks.Sum(framework => framework.Tasks.Count);
-        return TasksKilled(context.Details.Tasks);
-    }
-
-    private static string TasksKilled(int count) => $"{Counts.Of(count, "task")} killed";
 
     private static TargetFaults FaultsOf(ActionContext context) =>
         new(context, FaultTargetKind.Framework);

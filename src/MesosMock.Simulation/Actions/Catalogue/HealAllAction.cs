@@ -1,21 +1,15 @@
 namespace MesosMock.Simulation.Actions;
 
-internal sealed class HealAllAction(string name, string help) : ClusterAction
+internal sealed class HealAllAction : ClusterAction
 {
     public const string Name = "heal";
-    public const string ReleasedName = "panic";
 
-    public static HealAllAction Current { get; } = new(
+    public override ActionInfo Info { get; } = new(
         Name,
+        "undo all failures",
         "Undoes the failures of agents and frameworks and all faults, sends held messages, ends "
         + "a shortage and the ratios that an action has set for a time or that hit services, and "
-        + "resumes time at 1x. Gone agents, other ratios, drains and deactivations stay.");
-
-    /// <summary>The older name of <c>heal</c> is an action of its own, so that journals and record
-    /// files keep the word that was sent.</summary>
-    public static HealAllAction Released { get; } = new(ReleasedName, $"An older name of {Name}.");
-
-    public override ActionInfo Info { get; } = new(name, "undo all failures", help)
+        + "resumes time at 1x. Gone agents, other ratios, drains and deactivations stay.")
     {
         Role = ActionRole.Repair,
         Danger = Danger.None,
@@ -25,87 +19,56 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
 
     public override ActionOutcome Run(ActionContext context)
     {
-        var done = new List<string>();
         var touched = new List<TouchedTarget>();
         var simulator = context.Simulator;
-        AddCount(done, simulator.Breakpoints.Remove(number: null), "breakpoint", "removed");
-        AddCount(done, simulator.Messages.SendAll(), "held message", "sent on");
-        AddCount(done, simulator.Faults.HealAll().Count, "fault", "healed and disarmed");
-        HealAgents(simulator, done, touched);
-        HealFrameworks(simulator, done, touched);
-        HealChecks(simulator, done);
-        AddCount(done, simulator.RealTasks?.Host.ResumeAll() ?? 0, "paused program", "resumed");
+        var ended = simulator.Breakpoints.Remove(number: null);
+        ended += simulator.Messages.SendAll();
+        ended += simulator.Faults.HealAll().Count;
+        var hasEnded = MaintenanceAction.CallOff(simulator.AgentTable.All, simulator);
+        HealAgents(simulator, touched);
+        HealFrameworks(simulator, touched);
+        ended += HealChecks(simulator);
+        ended += simulator.RealTasks?.Host.ResumeAll() ?? 0;
         if (simulator.ResourcePressure.Shortage is not null)
         {
             simulator.ResourcePressure.EndShortage();
-            done.Add(ShortageAction.Ended);
+            hasEnded = true;
         }
 
         var overrides = simulator.SettingOverrides;
-        AddCount(done, overrides.EndTemporaries(), "temporary ratio", "ended");
-        AddCount(done, overrides.EndServiceRatios(), "ratio", "for services ended");
+        ended += overrides.EndTemporaries();
+        ended += overrides.EndServiceRatios();
         if (simulator.Clock.IsPaused || simulator.Clock.Speed != 1)
         {
             simulator.SetClock(new ClockState(Speed: 1, IsPaused: false));
-            done.Add("time runs at 1x");
+            hasEnded = true;
         }
 
-        var facts = new ActionFacts { ChangesNothing = done is [] };
-        EmulationSetting[] changed = [.. overrides.PermanentlyChanged];
-        if (changed.Length > 0)
+        context.Details.KeepsRatios = overrides.PermanentlyChanged.Any();
+        return ActionOutcome.Done with
         {
-            var ratios = RatioLines.Of(changed, overrides.Lasting);
-            done.Add($"ratios stay as set: {ratios} (ratio reset)");
-        }
-
-        var effect = done.Count > 0 ? string.Join("; ", done) : "nothing to heal";
-        context.Details.KeepsRatios = changed.Length > 0;
-        return ActionOutcome.Done(effect) with { Touched = touched, Facts = facts };
+            Touched = touched,
+            Facts = new() { ChangesNothing = !hasEnded && ended == 0 && touched is [] },
+        };
     }
 
-    private static void AddCount(List<string> done, int count, string noun, string what)
+    private static void HealAgents(Simulator simulator, List<TouchedTarget> touched)
     {
-        if (count > 0)
-        {
-            done.Add($"{Counts.Of(count, noun)} {what}");
-        }
-    }
-
-    private static void HealAgents(
-        Simulator simulator, List<string> done, List<TouchedTarget> touched)
-    {
-        if (MaintenanceAction.CallOff(simulator.AgentTable.All, simulator) is { } calledOff)
-        {
-            done.Add(calledOff);
-        }
-
-        var unreachable = simulator.AgentTable.All.Where(AgentAction.CanReturn).ToArray();
-        foreach (var agent in unreachable)
+        foreach (var agent in simulator.AgentTable.All.Where(AgentAction.CanReturn).ToArray())
         {
             simulator.Agents.Return(agent);
+            touched.Add(new(TargetKind.Agent, agent.Id.Value));
         }
 
-        var withheld = simulator.AgentTable.All.Where(agent => agent.IsWithheld).ToArray();
-        foreach (var agent in withheld)
+        foreach (var agent in simulator.AgentTable.All.Where(agent => agent.IsWithheld).ToArray())
         {
             AgentAction.Release(agent, simulator);
-        }
-
-        Report(unreachable, "healed");
-        Report(withheld, "released");
-
-        void Report(Agent[] agents, string what)
-        {
-            if (agents.Length > 0)
-            {
-                done.Add($"{Counts.Of(agents, SelectorMatcher.ShortIdOf, "agent")} {what}");
-                touched.AddRange(agents.Select(
-                    agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value)));
-            }
+            touched.Add(new(TargetKind.Agent, agent.Id.Value));
         }
     }
 
-    private static void HealChecks(Simulator simulator, List<string> done)
+    /// <returns>How many checks it has healed.</returns>
+    private static int HealChecks(Simulator simulator)
     {
         var tasks = simulator.AgentTable.All.SelectMany(agent => agent.Tasks);
         var unready = tasks.Where(ReadinessActions.CanMakeReady).ToArray();
@@ -114,15 +77,12 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
             simulator.TaskChecks.CheckNow(task, readyAt: simulator.Now);
         }
 
-        AddCount(done, unready.Length, "task", "made ready");
-
         var unhealthy = simulator.TaskChecks.MadeUnhealthy.ToList();
         unhealthy.ForEach(simulator.TaskChecks.Heal);
-        AddCount(done, unhealthy.Count, "task", "made healthy");
+        return unready.Length + unhealthy.Count;
     }
 
-    private static void HealFrameworks(
-        Simulator simulator, List<string> done, List<TouchedTarget> touched)
+    private static void HealFrameworks(Simulator simulator, List<TouchedTarget> touched)
     {
         var table = simulator.FrameworkTable;
         var starved = table.Known.Concat(table.Unrecovered).Where(one => one.IsStarved).ToArray();
@@ -130,11 +90,6 @@ internal sealed class HealAllAction(string name, string help) : ClusterAction
         {
             FrameworkAction.ResumeOffers(framework, simulator);
             touched.Add(new(TargetKind.Framework, framework.Id.Value));
-        }
-
-        if (starved.Length > 0)
-        {
-            done.Add($"{Counts.Of(starved, known => known.Info.Name, "framework")} offered again");
         }
     }
 }

@@ -22,7 +22,6 @@ internal static class HealthActions
         })
         {
             Refuse = RefuseUnhealthy,
-            Describe = (_, _) => "made unhealthy",
             Act = (task, context) => context.Simulator.TaskChecks.MakeUnhealthy(task),
             EffectOn = (task, context) =>
                 new(() => context.Simulator.TaskChecks.IsMadeUnhealthy(task))
@@ -44,7 +43,6 @@ internal static class HealthActions
                 ? null
                 : RefuseUnlessRunning(task)
                     ?? ActionSentence.Of(task.Label, "was not made unhealthy"),
-            Describe = (_, _) => "made healthy",
             Act = (task, context) => context.Simulator.TaskChecks.Heal(task),
         },
     ];

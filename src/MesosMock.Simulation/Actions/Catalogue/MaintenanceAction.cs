@@ -30,6 +30,7 @@ internal static class MaintenanceAction
     })
     {
         Refuse = Refuse,
+        Prepare = CountAffected,
         ActOnAll = Announce,
         EffectOn = (agent, context) =>
         {
@@ -65,22 +66,20 @@ internal static class MaintenanceAction
 
     /// <summary>Ends the maintenance windows that this action created. Windows that an operator
     /// posted to the master stay.</summary>
-    /// <returns>A description of the effect; null if none of the agents has such a
-    /// window.</returns>
-    public static string? CallOff(IEnumerable<Agent> agents, Simulator simulator)
+    /// <returns>False if none of the agents has such a window.</returns>
+    public static bool CallOff(IEnumerable<Agent> agents, Simulator simulator)
     {
         var scheduled = agents.Where(agent => HasWindow(agent, simulator)).ToArray();
         if (scheduled.Length == 0)
         {
-            return null;
+            return false;
         }
 
         SetWindow(scheduled, window: null);
         var machines = MachinesOf(scheduled);
         simulator.Masters.WaitingCalls.Make(
             scheduled, () => simulator.Maintenance.CallOff(machines), simulator);
-        return $"maintenance of {AgentAction.Names(scheduled)} ended"
-            + OperatorAction.DescribeWait(simulator);
+        return true;
     }
 
     private static void SetWindow(IEnumerable<Agent> agents, Unavailability? window)
@@ -112,13 +111,10 @@ internal static class MaintenanceAction
             : null;
     }
 
-    private static string Announce(IReadOnlyList<Agent> agents, ActionContext context)
+    private static void Announce(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var simulator = context.Simulator;
         var given = context.Arguments;
-        var effect = $"scheduled to go down in {given.Words(In)} for {given.Words(For)}"
-            + DescribeAffected(agents, context);
-
         var start = simulator.Now + given.Duration(In);
         var length = given.Duration(For);
         var window =
@@ -131,12 +127,11 @@ internal static class MaintenanceAction
         });
         SetWindow(agents, window);
         simulator.Timers.Set(new WindowTimer([.. agents], window, length), start);
-        return effect;
     }
 
-    /// <summary>Describes what the maintenance affects. Agents with the same host name and address
+    /// <summary>Counts what the maintenance affects. Agents with the same host name and address
     /// count as one machine.</summary>
-    private static string DescribeAffected(IReadOnlyList<Agent> agents, ActionContext context)
+    private static void CountAffected(IReadOnlyList<Agent> agents, ActionContext context)
     {
         var machines = agents.Select(MachineKey.Of).ToHashSet();
         var others = context.Simulator.AgentTable.All
@@ -144,10 +139,7 @@ internal static class MaintenanceAction
             .Except(agents)
             .ToList();
         context.Details.AgentsOnSameMachine = others.Count;
-        var affected = AgentAction.Affected([.. agents, .. others], context);
-        return others.Count == 0
-            ? $"; {affected}"
-            : $", with {Counts.Of(others.Count, "agent")} on the same machine; {affected}";
+        AgentAction.CountAffected([.. agents, .. others], context);
     }
 
     /// <summary>Takes machines down for maintenance and brings them up again, unless their

@@ -23,7 +23,7 @@ internal static class MessageActions
             IsQuestion = true,
         })
         {
-            Act = context => ActionOutcome.Done(List(context)),
+            Act = List,
         },
         new(new ActionInfo(
             "messages send",
@@ -69,15 +69,14 @@ internal static class MessageActions
 
     /// <summary>The outcome of delivering a held call or event, with the master's reply if it
     /// refused the call.</summary>
-    public static ActionOutcome Sent(
-        HeldMessage held, string effect, CallReply reply, ActionContext context)
+    public static ActionOutcome Sent(HeldMessage held, CallReply reply, ActionContext context)
     {
         if (!reply.IsSuccess)
         {
-            effect += context.Remark($"the master refuses it: {reply.Status} {reply.Body}");
+            context.Remark($"the master refuses it: {reply.Status} {reply.Body}");
         }
 
-        return Done(held, effect, context);
+        return Done(held, context);
     }
 
     /// <summary>The action as the journal has it, which anybody may read. An edited ACCEPT has the
@@ -96,26 +95,12 @@ internal static class MessageActions
             : action;
     }
 
-    private static string List(ActionContext context)
+    private static ActionOutcome List(ActionContext context)
     {
         var held = context.Simulator.Messages.Views;
-        if (held.Count == 0)
-        {
-            return "no messages are held";
-        }
-
         context.Details.Messages = [.. held.Take(ListedMax)];
         context.Details.Count = held.Count;
-        var lines = held.Take(ListedMax).Select(message =>
-            $"{message.Number} {message.Text} {message.Way}, held "
-            + SpanText.Rough(context.Simulator.Now - message.Since));
-        var text = string.Join("; ", lines);
-        if (held.Count > ListedMax)
-        {
-            text += $"; and {held.Count - ListedMax} more";
-        }
-
-        return text;
+        return ActionOutcome.Done;
     }
 
     private static ActionOutcome Send(ActionContext context)
@@ -132,7 +117,7 @@ internal static class MessageActions
         }
 
         var reply = context.Simulator.Messages.Send(held, changed);
-        return Sent(held, changed is null ? "sent on" : "sent on, changed", reply, context);
+        return Sent(held, reply, context);
     }
 
     private static ActionOutcome Drop(ActionContext context)
@@ -146,9 +131,12 @@ internal static class MessageActions
             DropRetries(held, lost, context.Simulator);
         }
 
-        var isRetried = uuid is not null && !isForGood;
-        var retry = isRetried ? context.Remark("its agent sends it again") : "";
-        return Done(held, $"dropped{retry}", context);
+        if (!isForGood && uuid is not null)
+        {
+            context.Remark("its agent sends it again");
+        }
+
+        return Done(held, context);
     }
 
     private static ActionSentence? DescribeNoRetries(ActionContext context) =>
@@ -172,10 +160,10 @@ internal static class MessageActions
 
     /// <summary>The outcome of an action on a held call or event, with its framework as the
     /// target.</summary>
-    private static ActionOutcome Done(HeldMessage held, string effect, ActionContext context)
+    private static ActionOutcome Done(HeldMessage held, ActionContext context)
     {
         context.Details.Messages = [held.View];
-        return ActionOutcome.Done($"{held.View.Text} {held.View.Way} {effect}") with
+        return ActionOutcome.Done with
         {
             Touched = [new(TargetKind.Framework, held.Framework.Id.Value)],
         };

@@ -26,8 +26,6 @@ internal sealed class OfferAction(ActionInfo info)
             Forecast = (offers, context) => context.Arguments.Flag(Silent)
                 ? $"{TakeBack(offers)} without a word"
                 : $"{TakeBack(offers)} and says so",
-            Describe = (_, context) =>
-                context.Arguments.Flag(Silent) ? "rescinded without a word" : "rescinded",
             Act = (offer, context) =>
             {
                 if (context.Arguments.Flag(Silent))
@@ -49,7 +47,7 @@ internal sealed class OfferAction(ActionInfo info)
             Parameters =
                 [new(After, ParameterType.Duration, "time until it expires") { Default = "0s" }],
             Key = 'e',
-            WhyNoUndo = "the offer has its time",
+            WhyNoUndo = "the offer is gone, or will be",
             Keywords = "offer timeout, stale offer",
         })
         {
@@ -60,9 +58,6 @@ internal sealed class OfferAction(ActionInfo info)
                     ? $"{TakeBack(offers)} {TaskForecast.After(after)} unless answered"
                     : $"{TakeBack(offers)} at once";
             },
-            Describe = (_, context) => context.Arguments.Duration(After) > TimeSpan.Zero
-                ? $"to expire in {context.Arguments.Words(After)}"
-                : "expired",
             Act = (offer, context) =>
             {
                 var after = context.Arguments.Duration(After);

@@ -14,10 +14,10 @@ internal static class OperatorAction
             : call.Refuse(agent, context),
         Forecast = (agents, context) =>
             context.Simulator.Masters.HasLeader ? call.Forecast(agents, context) : null,
-        Describe = (agents, context) =>
+        Prepare = (agents, context) =>
         {
             context.Details.AwaitsLeader = !context.Simulator.Masters.HasLeader;
-            return call.Describe(agents, context) + DescribeWait(context.Simulator);
+            call.Prepare(agents, context);
         },
         Act = (agent, context) =>
         {
@@ -30,11 +30,6 @@ internal static class OperatorAction
         EffectOn = call.EffectOn,
         UndoneBy = call.UndoneBy,
     };
-
-    /// <summary>The note in an action's result that its operator call waits for a leader; empty if
-    /// a master leads.</summary>
-    public static string DescribeWait(Simulator simulator) =>
-        simulator.Masters.HasLeader ? "" : " (as soon as a master leads)";
 
     /// <summary>The coming conditions that an undo leaves. Any other call ends them all.</summary>
     private static AgentCondition[] FindSpared(Agent agent, PastAction? undone) =>

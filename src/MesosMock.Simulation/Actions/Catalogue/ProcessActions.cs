@@ -35,7 +35,6 @@ internal static class ProcessActions
             Refuse = RefuseCrash,
             Ends = _ => true,
             EndsExecutor = true,
-            Describe = (_, _) => "crashed",
             Act = (task, context) =>
                 Crash(task, context.Arguments.OptionalInteger(ExitStatus), context.Simulator),
         },
@@ -57,7 +56,6 @@ internal static class ProcessActions
             ActOnAll = (tasks, context) => ForEachProcess(
                 tasks,
                 context,
-                "paused",
                 (host, process) => host.Pause(process, context.Arguments.OptionalDuration(For))),
             EffectOn = EffectOfPause,
             UndoneBy = _ => Resume,
@@ -74,7 +72,7 @@ internal static class ProcessActions
             Refuse = (task, context) =>
                 RefuseUnlessRunning(task, context) ?? RefuseUnlessPaused(task),
             ActOnAll = (tasks, context) =>
-                ForEachProcess(tasks, context, "resumed", (host, process) => host.Resume(process)),
+                ForEachProcess(tasks, context, (host, process) => host.Resume(process)),
         },
         new(new ActionInfo(
             "tasks disconnect",
@@ -95,7 +93,6 @@ internal static class ProcessActions
             ActOnAll = (tasks, context) => ForEachProcess(
                 tasks,
                 context,
-                "lost the executor's stream",
                 (_, process) => Disconnect(process, context.Arguments.Text(Error))),
         },
     ];
@@ -141,26 +138,23 @@ internal static class ProcessActions
         return isRunning ? null : ActionSentence.Of(task.Label, "has no process");
     }
 
-    /// <summary>Applies an action once to each real process of the given tasks; tasks of one
-    /// executor share a process.</summary>
     private static ActionEffect EffectOfPause(ClusterTask task, ActionContext context) =>
         new(() => task.Process is { IsPaused: true, IsRunning: true } && !ForcedStates.IsOver(task))
         {
             End = _ => context.Simulator.RealTasks!.Host.Resume(task.Process!), // it is paused
         };
 
-    private static string ForEachProcess(
+    /// <summary>Applies an action once to each real process of the given tasks; tasks of one
+    /// executor share a process.</summary>
+    private static void ForEachProcess(
         IReadOnlyList<ClusterTask> tasks,
         ActionContext context,
-        string effect,
         Action<HostProcesses, RealProcess> act)
     {
         foreach (var process in tasks.Select(task => task.Process).OfType<RealProcess>().Distinct())
         {
             act(context.Simulator.RealTasks!.Host, process); // a task has a process
         }
-
-        return effect;
     }
 
     private static void Crash(ClusterTask task, int? exitStatus, Simulator simulator)

@@ -1,14 +1,10 @@
-using System.Globalization;
-
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>Actions on all ratios, and ratios written as KEY=VALUE pairs.</summary>
 internal static class RatioLines
 {
     public const string Reset = "ratio reset";
-
-    public static readonly ActionSentence NoFile =
-        new("there is no configuration file to save to", new SentenceFacts.NoFile());
+    public const string NoFile = "saving needs a start with -c FILE, which may be empty";
 
     public static readonly PlainAction[] Actions =
     [
@@ -66,11 +62,11 @@ internal static class RatioLines
             .ToArray();
         if (changed.Length == 0)
         {
-            return ActionOutcome.Unchanged("all ratios are as configured already");
+            return ActionOutcome.Unchanged;
         }
 
         context.Details.Settings = new(changed, active, configured);
-        return ActionOutcome.Done($"{Of(changed, configured)} as configured") with
+        return ActionOutcome.Done with
         {
             UndoAction = "ratio set " + Of(changed, before) + EveryOption(intervals.Values.Max()),
         };
@@ -83,7 +79,7 @@ internal static class RatioLines
         var ratios = context.Simulator.SettingOverrides.ToSave
             .Select(key => new SavedRatio(key.FullKey, key.Read(lasting), key.Read(defaults)));
         var refusal = context.Simulator.Write(new Effect.SaveRatios([.. ratios]));
-        return refusal ?? ActionOutcome.Done("the lasting ratios are in the configuration file");
+        return refusal ?? ActionOutcome.Done;
     }
 }
 
@@ -194,18 +190,11 @@ internal sealed class SetRatios : ClusterAction
             FormerIntervals = intervals,
         };
 
-        var pairs = changes.Select(change => $"{change.Key.Name}={change.Value}");
-        var duration = span is null ? "" : $" for {context.Arguments.Words(For)}";
-        if (keys.Max(overrides.ActiveIntervalOf) is { } interval)
-        {
-            duration += $", also for services every {DurationText.Format(interval)}";
-        }
-
         var formerEvery = RatioLines.EveryOption(intervals.Values.Max());
         var undoArguments = resumption ?? (RatioLines.Of(keys, former) + formerEvery);
-        var effect = $"{string.Join(", ", pairs)}{duration}; was {RatioLines.Of(keys, before)}";
+        RemarkOnIdle(changes, context);
         var switchedOn = changes.Concat(laterValues).Where(SwitchesOn);
-        return ActionOutcome.Done(effect + DescribeIdle(changes, context)) with
+        return ActionOutcome.Done with
         {
             Facts = new() { ChangesNothing = isAsBefore },
             UndoAction = $"ratio set {undoArguments}",
@@ -255,14 +244,14 @@ internal sealed class SetRatios : ClusterAction
 
     /// <summary>A remark for each setting without effect. A setting that returns to its configured
     /// value gets none.</summary>
-    private static string DescribeIdle(List<SettingValue> changes, ActionContext context)
+    private static void RemarkOnIdle(List<SettingValue> changes, ActionContext context)
     {
         var simulator = context.Simulator;
         var configured = EmulationValues.Of(simulator.Options);
         var changed = changes.Where(change => !HasValue(configured, change));
         var notes = IgnoredSettings.Find(
             [.. changed.Select(change => change.Key)], simulator.SettingOverrides.Active);
-        return string.Concat(notes.Select(context.Remark));
+        context.Details.Remarks.AddRange(notes);
     }
 
     /// <summary>A ratio above 0 is never idle, since setting it again begins a new story.</summary>
@@ -389,8 +378,8 @@ internal sealed class SetRatios : ClusterAction
     {
         if (every is not null && !changes.Exists(change => change.Key.EndsTasks))
         {
-            return ActionRefusal.Bad("every needs a ratio that ends tasks, such as task_failed")
-                .With(new SentenceFacts.OfField(Every, " needs a ratio that ends tasks"));
+            var reason = ActionSentence.OfField(Every, " needs a ratio that ends tasks");
+            return ActionRefusal.Invalid(reason.WithHint(", such as task_failed"));
         }
 
         return every < IntervalMin
@@ -422,14 +411,11 @@ internal sealed class SetRatios : ClusterAction
 
         var isOfAgents = !EmulationValues.FitsInOne(preview.Agents.RatioSum);
         var sum = isOfAgents ? preview.Agents.RatioSum : preview.Tasks.EndRatioSum;
-        var shares = EmulationSettings.All
-            .Where(key => key.IsShare && key.IsOfAgents == isOfAgents && key.Share(preview) > 0)
-            .Select(key => $"{key.Name} {key.Read(preview)}");
-        var terms = string.Join(" + ", shares);
-        var message = string.Create(
-            CultureInfo.InvariantCulture,
-            $"{moment}the sum of {terms} is {sum:0.######}; allowed: at most 1");
-        return ActionRefusal.Bad(message)
-            .With(new SentenceFacts.SumTooHigh(sum, isOfAgents, isLater));
+        var summed = EmulationSettings.All
+            .Where(key => key.IsShare && key.IsOfAgents == isOfAgents && key.Share(preview) > 0);
+        var reason = new ActionSentence(
+            $"{moment}the ratios of {(isOfAgents ? "agents" : "tasks")} would add up to "
+            + $"{SettingText.Percent(sum)}; lower another one first");
+        return ActionRefusal.Invalid(reason.WithHint($": {RatioLines.Of(summed, preview)}"));
     }
 }

@@ -24,7 +24,6 @@ internal static class ReadinessActions
         })
         {
             Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseIfFailing(task),
-            Describe = (_, _) => "made unready",
             Act = (task, context) => context.Simulator.TaskChecks.CheckNow(
                 task, context.Simulator.Now + context.Arguments.OptionalDuration(For)),
             EffectOn = (task, context) => new(() => CanMakeReady(task))
@@ -43,7 +42,6 @@ internal static class ReadinessActions
         })
         {
             Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseUnlessFailing(task),
-            Describe = (_, _) => "made ready",
             Act = (task, context) =>
                 context.Simulator.TaskChecks.CheckNow(task, context.Simulator.Now),
         },
@@ -67,5 +65,5 @@ internal static class ReadinessActions
     private static ActionSentence? RefuseUnlessFailing(ClusterTask task) =>
         EmulatedCheck.HasFailed(task)
             ? null
-            : ActionSentence.Around("the check of task ", task.Label, " has not failed");
+            : $"the check of task {task.Label.Text} has not failed";
 }

@@ -56,9 +56,7 @@ internal static class ReconfigureAgents
             AgentParameters.Down,
         ],
         DescribeIgnored = context => StartOf(context) is { IsAdditive: true, ForgetsId: true }
-            ? new(
-                $"{Policy} has no effect with {NewId}",
-                new SentenceFacts.OfField(Policy, " has no effect with a new id"))
+            ? ActionSentence.OfField(Policy, " has no effect with a new id")
             : null,
         Danger = Danger.Final,
         Key = 'c',
@@ -71,8 +69,11 @@ internal static class ReconfigureAgents
     {
         Refuse = RefuseRestart,
         Forecast = ForecastRestart,
-        Describe = (agents, context) =>
-            $"restarting, {Outcome(agents, context)}; {AgentAction.Affected(agents, context)}",
+        Prepare = (agents, context) =>
+        {
+            context.Details.Comeback = FindComeback(agents, context);
+            AgentAction.CountAffected(agents, context);
+        },
         Act = (agent, context) => context.Simulator.AgentOutages.Reconfigure(
             agent, StartOf(context), AgentParameters.DownOf(context)),
     };
@@ -93,7 +94,7 @@ internal static class ReconfigureAgents
             : AgentRefusals.OfState(agent);
     }
 
-    private static ActionSentence? ForecastRestart(
+    private static string? ForecastRestart(
         IReadOnlyList<Agent> agents, ActionContext context)
     {
         if (!agents.All(agent => agent.IsReachable))
@@ -134,36 +135,6 @@ internal static class ReconfigureAgents
 
         return $"restarts {names}: {AgentForecast.OfRestart(agents)}";
     }
-
-    /// <summary>Describes how reconfigured agents return, such as <c>back in 5s under a new
-    /// id</c>.</summary>
-    private static string Outcome(IReadOnlyList<Agent> agents, ActionContext context)
-    {
-        var comeback = FindComeback(agents, context);
-        context.Details.Comeback = comeback;
-        if (comeback.Refusal is { } refusal)
-        {
-            var who = agents.Count == 1 ? "it" : $"{comeback.Refusing} of them";
-            return $"but {who} will refuse to start: {refusal}{StartHint(comeback)}";
-        }
-
-        var back = $"back in {context.Arguments.Words(AgentParameters.Down.Name)}";
-        return comeback.KeepIds switch
-        {
-            true => $"{back} with the same id",
-            false => $"{back} under a new id",
-            null => back,
-        };
-    }
-
-    /// <summary>Names the options that would let the agent start; empty for none.</summary>
-    private static string StartHint(AgentComeback comeback) => comeback switch
-    {
-        { NewIdHelps: false } => "",
-        { AdditivePolicyHelps: true } =>
-            $" (--{Policy} {Additive}, --{Reboot} or --{NewId} lets it start)",
-        _ => $" (--{Reboot} or --{NewId} lets it start)",
-    };
 
     private static AgentComeback FindComeback(IReadOnlyList<Agent> agents, ActionContext context)
     {

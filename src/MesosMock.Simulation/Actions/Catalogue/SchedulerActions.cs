@@ -39,7 +39,7 @@ internal static class SchedulerActions
             Needs = RunFeature.FrameworkProcess,
         })
         {
-            Act = context => Change(RestartOf(context.Line), "restarted", undo: null, context),
+            Act = context => Change(RestartOf(context.Line), undo: null, context),
         },
         new(new ActionInfo(
             Kill, "kill framework", "Kills the framework's process and its children.")
@@ -51,7 +51,7 @@ internal static class SchedulerActions
             Needs = RunFeature.FrameworkProcess,
         })
         {
-            Act = context => Change(SchedulerChange.Kill, "killed", Restart, context),
+            Act = context => Change(SchedulerChange.Kill, Restart, context),
         },
         new(new ActionInfo(Pause, "pause framework", "Sends SIGSTOP to the framework's process.")
         {
@@ -62,7 +62,7 @@ internal static class SchedulerActions
             Needs = RunFeature.FrameworkProcess,
         })
         {
-            Act = context => Change(SchedulerChange.Pause, "paused", Resume, context),
+            Act = context => Change(SchedulerChange.Pause, Resume, context),
         },
         new(new ActionInfo(Resume, "resume framework", "Sends SIGCONT to the framework's process.")
         {
@@ -72,7 +72,7 @@ internal static class SchedulerActions
             Needs = RunFeature.FrameworkProcess,
         })
         {
-            Act = context => Change(SchedulerChange.Resume, "resumed", undo: null, context),
+            Act = context => Change(SchedulerChange.Resume, undo: null, context),
         },
         new(new ActionInfo(
             Replay,
@@ -103,14 +103,14 @@ internal static class SchedulerActions
             : SchedulerChange.Restart;
 
     private static ActionOutcome Change(
-        SchedulerChange change, string participle, string? undo, ActionContext context)
+        SchedulerChange change, string? undo, ActionContext context)
     {
         if (context.Simulator.AskHost(new Effect.ChangeScheduler(change)) is { } refusal)
         {
             return refusal;
         }
 
-        return ActionOutcome.Done($"scheduler {participle}") with
+        return ActionOutcome.Done with
         {
             UndoAction = undo,
             Facts = new ActionFacts { NeedsSupervisor = true },

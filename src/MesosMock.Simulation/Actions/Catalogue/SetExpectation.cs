@@ -26,7 +26,7 @@ internal sealed class SetExpectation : ClusterAction
         Refuse = context => context.Simulator.Options.HasFile ? null : RatioLines.NoFile,
         Act = context =>
             context.Simulator.AskHost(new Effect.SaveExpectation(context.Simulator.Options.Changes))
-            ?? ActionOutcome.Done("the changed values are in the configuration file"),
+            ?? ActionOutcome.Done,
     };
 
     public override ActionInfo Info { get; } = new(
@@ -62,13 +62,9 @@ internal sealed class SetExpectation : ClusterAction
 
         simulator.Observers.OnExpectationChanged();
 
-        var consequence = hasSideEffect ? $", and so {TextOf(implied)}" : "";
         context.Details.Expected = hasSideEffect ? [.. values, .. implied] : values;
-        return ActionOutcome.Done(TextOf(values) + consequence);
+        return ActionOutcome.Done;
     }
-
-    private static string TextOf(List<Value> values) =>
-        string.Join(", ", values.Select(value => $"{value.Key}={value.Value}"));
 
     private static ActionRefusal? Read(ParsedAction line, out List<Value> values)
     {
@@ -86,8 +82,9 @@ internal sealed class SetExpectation : ClusterAction
             if (key.Type.Check(text) is { } error)
             {
                 var reason = $": {key.Type.Explain(error, text)}";
-                return ActionRefusal.Bad(key.Name + reason, key.Type.Nearest(text))
-                    .With(new SentenceFacts.OfExpectation(key.Name, reason));
+                var label = FieldText.LabelOfExpectation(key.Name);
+                return ActionRefusal.Invalid(
+                    new(key.Name + reason) { FormText = label + reason }, key.Type.Nearest(text));
             }
 
             if (values.Exists(value => value.Key == key.Name))

@@ -4,7 +4,6 @@ internal sealed class ShortageAction : ClusterAction
 {
     public const string Name = "resources shortage";
     public const string EndLine = $"{Name} 0";
-    public const string Ended = "resource shortage ended";
     public const string Share = "share";
 
     private const string For = "for";
@@ -65,19 +64,12 @@ internal sealed class ShortageAction : ClusterAction
         if (share == 0)
         {
             pressure.EndShortage();
-            return ActionOutcome.Done(Ended);
+            return ActionOutcome.Done;
         }
 
         var shortage = new Shortage(share, context.Simulator.Now + context.Arguments.Duration(For));
-        var rescinded = pressure.BeginShortage(shortage);
-        context.Details.Offers = rescinded;
-        var effect = $"shortage of {shortage.Percent} for {context.Arguments.Words(For)}";
-        if (rescinded > 0)
-        {
-            effect += $"; {Counts.Of(rescinded, "offer")} rescinded";
-        }
-
-        return ActionOutcome.Done($"{effect}; running tasks stay") with
+        context.Details.Offers = pressure.BeginShortage(shortage);
+        return ActionOutcome.Done with
         {
             UndoAction = EndLine,
             IsInEffect = Lasts,

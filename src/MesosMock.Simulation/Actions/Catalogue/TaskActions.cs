@@ -50,7 +50,7 @@ internal sealed class TaskAction(ActionInfo info)
             ],
             Danger = Danger.Lasting,
             Key = 'f',
-            WhyNoUndo = "the state is told",
+            WhyNoUndo = "the update was sent",
             Keywords = "task failure, fail, crash, end",
             Example = "FAILED",
             Cases =
@@ -84,7 +84,6 @@ internal sealed class TaskAction(ActionInfo info)
             Refuse = (task, _) => RefuseIfOver(task) ?? RefuseIfAwaited(task) ?? RefuseKill(task),
             Ends = _ => true,
             Forecast = (tasks, _) => ForecastKill(tasks),
-            Describe = (_, _) => "killed",
             Act = (task, context) => context.Simulator.TaskKills.KillWithin(
                 task,
                 context.Arguments.OptionalDuration(Grace) ?? KillGrace.Of(task, policy: null)),
@@ -105,7 +104,6 @@ internal sealed class TaskAction(ActionInfo info)
         {
             Refuse = (task, _) => RefuseIfAwaited(task) ?? RefuseMessage(task),
             Forecast = (tasks, _) => Around("sends a message in the name of ", tasks, ""),
-            Describe = (_, _) => "sent a message",
             Act = SendMessage,
         },
     ];
@@ -137,11 +135,8 @@ internal sealed class TaskAction(ActionInfo info)
     {
         if (RefuseIfOver(task) is { } over && !context.Arguments.Flag(Illegal))
         {
-            return over with
-            {
-                Text = $"{over.Text}; another update breaks the protocol, which needs --illegal",
-                Remedy = Remedy.AllowEndedTasks,
-            };
+            var hint = $"; another update breaks the protocol, which needs --{Illegal}";
+            return over.WithHint(hint) with { Remedy = Remedy.AllowEndedTasks };
         }
 
         var state = context.Arguments.State(State);
@@ -158,10 +153,10 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var reason = context.Simulator.ForcedStates.Refuse(task, state);
-        return reason is null ? null : ActionSentence.Around("task ", task.Label, $": {reason}");
+        return reason is null ? null : $"task {task.Label.Text}: {reason}";
     }
 
-    private static ActionSentence? ForecastForce(
+    private static string? ForecastForce(
         IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
         var state = context.Arguments.State(State);
@@ -185,7 +180,7 @@ internal sealed class TaskAction(ActionInfo info)
     private static IEnumerable<Framework> FrameworksOf(IReadOnlyList<ClusterTask> tasks) =>
         tasks.Select(task => task.Framework);
 
-    private static string Force(IReadOnlyList<ClusterTask> tasks, ActionContext context)
+    private static void Force(IReadOnlyList<ClusterTask> tasks, ActionContext context)
     {
         var given = context.Arguments;
         var simulator = context.Simulator;
@@ -216,10 +211,6 @@ internal sealed class TaskAction(ActionInfo info)
 
             due += gap;
         }
-
-        var effect = $"forced to {context.Details.State}";
-        effect += delay is null ? "" : $" after {given.Text(After)}";
-        return given.Text(Rate) is { } rate ? $"{effect} at {rate}" : effect;
     }
 
     private static ActionSentence? RefuseKill(ClusterTask task)
@@ -239,7 +230,7 @@ internal sealed class TaskAction(ActionInfo info)
             : null;
     }
 
-    private static ActionSentence? ForecastKill(IReadOnlyList<ClusterTask> tasks)
+    private static string? ForecastKill(IReadOnlyList<ClusterTask> tasks)
     {
         if (tasks.Any(task => task.Plan is { KilledAs: not TaskState.Killed }))
         {
@@ -287,13 +278,11 @@ internal sealed class TaskAction(ActionInfo info)
     private static string NameOf(ClusterTask task) => task.Id.Value;
 
     /// <summary>A sentence that names one task, or counts several.</summary>
-    private static ActionSentence Around(
-        string before, IReadOnlyList<ClusterTask> tasks, string after) => tasks is [var task]
-            ? ActionSentence.Around(before, task.Label, after)
-            : new($"{before}{Counts.Of(tasks.Count, "task")}{after}");
+    private static string Around(string before, IReadOnlyList<ClusterTask> tasks, string after) =>
+        before + Counts.Names(tasks, task => task.Label.Text, "task") + after;
 
-    private static ActionSentence RefuseAway(ClusterTask task) => new(
-        $"the agent of task {NameOf(task)} is away", new SentenceFacts.AgentOfTaskAway(task.Label));
+    private static ActionSentence RefuseAway(ClusterTask task) =>
+        $"the agent of task {task.Label.Text} cannot be reached";
 
     /// <summary>The reason for refusing an action on a task that has ended; null if it has not
     /// ended.</summary>
@@ -305,17 +294,14 @@ internal sealed class TaskAction(ActionInfo info)
         }
 
         var state = task.State.IsTerminal() ? task.State : task.AgentState;
-        return new(
-            $"task {NameOf(task)} is over: {EnumNames<TaskState>.Name(state)}",
-            new SentenceFacts.TaskEnded(task.Label, state));
+        var ending = $"has ended as {EnumNames<TaskState>.ShortName(state)}";
+        return ActionSentence.Of(task.Label, ending);
     }
 
     private static ActionSentence? RefuseIfAwaited(ClusterTask task) =>
         task is { Place: TaskPlace.Completed, Agent.Status: AgentStatus.Awaited }
-            ? ActionSentence.Around(
-                "this needs the master, and the agent of task ",
-                task.Label,
-                " has not registered again since the master failover")
+            ? $"this needs the master, and the agent of task {task.Label.Text} has not registered "
+                + "again since the master failover"
             : null;
 
     /// <summary>The note that a task's new update is delayed until the framework acknowledges the

@@ -6,7 +6,7 @@ internal sealed class UndoAction : ClusterAction
 
     private const string IfLast = "if-last";
     private const string Number = "seq";
-    private const string Nothing = "there is nothing to undo";
+    private const string Nothing = "nothing to undo";
     private const string NumberMissing = $"--{IfLast} needs the number of an action";
 
     public override ActionInfo Info { get; } = new(
@@ -48,16 +48,15 @@ internal sealed class UndoAction : ClusterAction
 
         if (found.IsDone)
         {
-            return ActionRefusal.Impossible($"action {sequence} is undone, or an undo itself")
-                .With(new SentenceFacts.Over(found.Result.Title));
+            return RefuseAsOver(found);
         }
 
         if (context.Arguments.Flag(IfLast) && history.FindNewer(sequence) is { } newer)
         {
-            var reason = $"{newer.Result.Line} ({newer.Result.Sequence}) was done since "
-                + $"{found.Result.Line} ({sequence}); "
-                + $"undo {sequence} takes back that one all the same";
-            return ActionRefusal.Impossible(reason);
+            var reason = new ActionSentence(
+                $"\"{newer.Result.Title}\" was done since \"{found.Result.Title}\"");
+            return ActionRefusal.FromReason(
+                reason.WithHint($"; undo {sequence} takes back that one all the same"));
         }
 
         return Refuse(found, context);
@@ -91,9 +90,8 @@ internal sealed class UndoAction : ClusterAction
             if (firstRefusal is not null && CanUndo(past, context))
             {
                 refused.ForEach(action => action.IsSkipped = true);
-                return ActionRefusal
-                    .Impossible($"{firstRefusal.Message}; undo again takes back {past.Result.Line}")
-                    .With(new SentenceFacts.UndoSkips(firstRefusal.Sentence, past.Result.Title));
+                return ActionRefusal.Impossible(
+                    $"{firstRefusal.Message}; the next undo takes back \"{past.Result.Title}\"");
             }
 
             var outcome = Undo(past, context);
@@ -110,9 +108,17 @@ internal sealed class UndoAction : ClusterAction
     }
 
     /// <param name="last">Why the last action is not undone; null without an action.</param>
-    private static ActionRefusal RefuseAll(ActionRefusal? last) => ActionRefusal
-        .Impossible(last is null ? Nothing : $"{Nothing}: {last.Message}")
-        .With(new SentenceFacts.NothingToUndo(last?.Sentence));
+    public static ActionRefusal RefuseAll(ActionRefusal? last) =>
+        ActionRefusal.Impossible(last is null ? Nothing : $"{Nothing}: {last.Message}");
+
+    public static ActionRefusal RefuseAsOver(PastAction past) =>
+        ActionRefusal.Impossible(UndoText.OfOver(past.Result.Title));
+
+    public static ActionRefusal RefuseAsFinal(PastAction past)
+    {
+        var why = past.Info.WhyNoUndo is { } reason ? $": {reason}" : "";
+        return ActionRefusal.Impossible($"\"{past.Result.Title}\" cannot be undone{why}");
+    }
 
     /// <summary>A scenario undoes a failure by its number. It must go on if the framework has
     /// rightly replaced the task that was unhealthy, unready or paused.</summary>
@@ -141,12 +147,12 @@ internal sealed class UndoAction : ClusterAction
         hidden.ForEach(end => end(context.Details));
         if (outcome.Refusal is not null && hidden is not [])
         {
-            outcome = ActionOutcome.Done("it has ended");
+            outcome = ActionOutcome.Done;
         }
 
         if (outcome.Refusal is not null && HasEndedWithTasks(past, context))
         {
-            outcome = ActionOutcome.Unchanged("its tasks have ended");
+            outcome = ActionOutcome.Unchanged;
         }
 
         if (outcome.Refusal is { } impossible)
@@ -156,7 +162,7 @@ internal sealed class UndoAction : ClusterAction
 
         past.IsDone = true;
         context.Details.Undone = past;
-        return ActionOutcome.Done($"undid {past.Result.Line}: {outcome.Effect}") with
+        return ActionOutcome.Done with
         {
             Facts = new ActionFacts
             {
@@ -172,12 +178,9 @@ internal sealed class UndoAction : ClusterAction
     /// attempt.</summary>
     private static ActionRefusal? Refuse(PastAction past, ActionContext context)
     {
-        var line = past.Result.Line;
         if (past.Result.UndoAction is not { } undoLine)
         {
-            var why = past.Info.WhyNoUndo is { } reason ? $": {reason}" : "";
-            return ActionRefusal.Impossible($"{line} cannot be undone{why}")
-                .With(new SentenceFacts.NoUndo(past.Info, past.Result.Title));
+            return RefuseAsFinal(past);
         }
 
         if (past.IsInEffect is not null && !past.IsInEffect())
@@ -205,20 +208,11 @@ internal sealed class UndoAction : ClusterAction
             .OfType<Action<ActionDetails>>(),
     ];
 
-    private static ActionRefusal RefuseAsOver(PastAction past) =>
-        ActionRefusal.Impossible($"{past.Result.Line} is over already")
-            .With(new SentenceFacts.Over(past.Result.Title));
-
-    private static ActionRefusal RefuseForNow(PastAction past, ActionRefusal ofUndoLine)
-    {
-        var title = past.Result.Title;
-        SentenceFacts facts = past is { WasActive: true, IsActive: false }
-            ? new SentenceFacts.Over(title)
-            : new SentenceFacts.UndoRefused(title, ofUndoLine.Sentence);
-        return ActionRefusal
-            .Impossible($"{past.Result.Line} cannot be undone now: {ofUndoLine.Message}")
-            .With(facts);
-    }
+    private static ActionRefusal RefuseForNow(PastAction past, ActionRefusal ofUndoLine) =>
+        past is { WasActive: true, IsActive: false }
+            ? RefuseAsOver(past)
+            : ActionRefusal.Impossible(
+                $"cannot undo \"{past.Result.Title}\" now: {ofUndoLine.Sentence.FormText}");
 
     private static bool CanUndo(PastAction past, ActionContext context) =>
         Refuse(past, context) is null;

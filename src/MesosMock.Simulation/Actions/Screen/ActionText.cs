@@ -3,9 +3,9 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Actions;
 
 /// <summary>
-/// Words all that the console and the web page say about an action, from typed facts. The other
-/// classes of this folder are its parts. No text has the syntax of an action line, and all may
-/// change between versions.
+/// Words what an action has done, from typed facts, once for the console, <c>ctl</c>, the journal
+/// and the web page. The other classes of this folder are its parts. No text has the syntax of an
+/// action line.
 /// </summary>
 internal static class ActionText
 {
@@ -36,9 +36,9 @@ internal static class ActionText
 
     /// <summary>The answer to an action that has just run, with its remarks.</summary>
     public static string AnswerOf(
-        ParsedAction line, ActionDetails details, ActionOutcome outcome, Instant now)
+        ParsedAction line, ActionDetails details, ActionFacts facts, Instant now)
     {
-        List<string> parts = [AnswerText.Of(line, details, outcome, now)];
+        List<string> parts = [AnswerText.Of(line, details, facts, now)];
         if (details is { AlsoEnded: not [], HasEndedOutage: true })
         {
             parts.Add($"ended, too: {List(details.AlsoEnded)}");
@@ -54,21 +54,21 @@ internal static class ActionText
             parts.Add($"{details.LeftOut:N0} left out");
         }
 
-        // The fault behind a shortcut has parameters that the user has not seen.
-        var hasOnlyFields = line is { Action: FaultShortcut, Pairs: [] };
-        parts.AddRange(details.Remarks.Select(remark =>
-            hasOnlyFields && remark.Facts is SentenceFacts.OfField field
-                ? $"{FieldText.LabelOf(field.Name)} has no effect here"
-                : SentenceText.Of(remark)));
+        parts.AddRange(details.Remarks.Select(remark => WordRemark(remark, line)));
         return string.Join("; ", parts);
     }
 
-    /// <summary>The answer for a user, who may want to type the number of a typed rule next.
-    /// </summary>
-    public static string AnswerOf(ActionResult result, bool isTyped) =>
-        isTyped && result.Facts.RuleAdded is { } rule
-            ? $"{result.Answer} (fault {rule})"
-            : result.Answer;
+    /// <summary>Says which key helps after a refusal.</summary>
+    /// <param name="remedy">What helps.</param>
+    /// <param name="key">The key that the user has for it.</param>
+    public static string OfRemedy(Remedy remedy, string key) => remedy switch
+    {
+        Remedy.EndFailure => $"press {key} to end that",
+        Remedy.ListActive => $"press {key} for what is still active",
+        Remedy.ResumeTime => $"press {key} to go on",
+        _ => $"for another update, press {key} and the right arrow, and set "
+            + $"\"{FieldText.LabelOf(TaskAction.Illegal)}\"",
+    };
 
     /// <summary>Names a few things, and counts the rest.</summary>
     public static string List(IReadOnlyList<string> names, string separator = ", ")
@@ -77,6 +77,16 @@ internal static class ActionText
         var named = string.Join(separator, names.Take(NamedMax));
         return names.Count > NamedMax ? $"{named}{separator}{names.Count - NamedMax} more" : named;
     }
+
+    /// <summary>The parameters of a fault have no labels. Behind a shortcut, the user has seen only
+    /// those that the line has as pairs.</summary>
+    private static string WordRemark(ActionSentence remark, ParsedAction line) => line switch
+    {
+        { Action: FaultShortcut, Pairs: [] } when remark.Field is { } field =>
+            $"{FieldText.LabelOf(field)} has no effect here",
+        { Action: FaultShortcut or AddFault } => remark.Text,
+        _ => remark.FormText,
+    };
 
     private static string DescribeDeed(ParsedAction line, ActionDetails details)
     {

@@ -7,24 +7,24 @@ namespace MesosMock.Simulation.Actions;
 internal static class AnswerText
 {
     public static string Of(
-        ParsedAction line, ActionDetails details, ActionOutcome outcome, Instant now)
+        ParsedAction line, ActionDetails details, ActionFacts facts, Instant now)
     {
         var info = line.Action.Info;
         return info.Noun switch
         {
             _ when line.Action is FaultShortcut =>
-                FaultShortcutText.AnswerOf(line, details, outcome.Facts.WaitsForLaunch),
+                FaultShortcutText.AnswerOf(line, details, facts.WaitsForLaunch),
             "agents" => OfAgents(line, details) + DescribeWait(details),
             "tasks" => OfTasks(line, details),
             "offers" or "resources" => OfOffers(line, details),
             "frameworks" => OfFrameworks(line, details),
-            "fault" => OfFault(line, details, outcome),
+            "fault" => OfFault(line, details),
             "messages" or BreakActions.Noun => OfMessages(line, details, now),
-            "time" => OfTime(line, details, outcome.Facts),
-            UndoAction.Name when outcome.Facts.ChangesNothing =>
-                SentenceText.OfOver(details.Undone!.Result.Title), // an undo has run
+            "time" => OfTime(line, details, facts),
+            UndoAction.Name when facts.ChangesNothing =>
+                UndoText.OfOver(details.Undone!.Result.Title), // an undo has run
             UndoAction.Name => UndoText.AnswerOf(details) + DescribeWait(details),
-            _ => OfCluster(line, details, outcome.Facts),
+            _ => OfCluster(line, details, facts),
         };
     }
 
@@ -174,7 +174,7 @@ internal static class AnswerText
         };
     }
 
-    private static string OfFault(ParsedAction line, ActionDetails details, ActionOutcome outcome)
+    private static string OfFault(ParsedAction line, ActionDetails details)
     {
         var fault = details.Name;
         return line.Action.Info.Name switch
@@ -187,12 +187,15 @@ internal static class AnswerText
             "fault fire" => $"fires at its next opportunity: {fault}",
             "fault disarm" => $"disarmed: {fault}",
             FaultAction.Heal => $"ended: {fault}",
-
-            // Only a user who types lines asks for this list, and needs its numbers.
-            "fault list" => outcome.Effect,
+            "fault list" => ListRules(details.Rules),
             _ => throw NoWords(line),
         };
     }
+
+    private static string ListRules(IReadOnlyList<ListedRule> rules) => rules is []
+        ? "no faults"
+        : string.Join("; ", rules.Select(rule =>
+            $"{rule.Number} {rule.Fault} {FaultAction.WordOf(rule.State)}, fired {rule.Fired}"));
 
     private static string OfMessages(ParsedAction line, ActionDetails details, Instant now)
     {
@@ -266,7 +269,7 @@ internal static class AnswerText
             "record start" =>
                 $"the journal is recorded in {given.Required(ClusterActions.FileName)}",
             "record stop" => UndoText.RecordIsComplete,
-            HealAllAction.Name or HealAllAction.ReleasedName =>
+            HealAllAction.Name =>
                 (facts.ChangesNothing ? "nothing to undo" : "failures undone") + ratios,
             _ => throw NoWords(line),
         };

@@ -54,6 +54,11 @@ internal static class FieldText
     public static string LabelOf(string name) =>
         Labels.GetValueOrDefault(name) ?? name.Replace('-', ' ');
 
+    /// <summary>A parameter or a setting in a sentence. The label of a setting is a sentence
+    /// itself, and so needs quotes.</summary>
+    public static string SubjectOf(string name) =>
+        SettingText.FindLabel(name) is { } label ? $"\"{label}\"" : LabelOf(name);
+
     public static string LabelOfExpectation(string key) => Expectations[key];
 
     /// <summary>A value of the expectation, such as <c>time limit: 10s</c>.</summary>

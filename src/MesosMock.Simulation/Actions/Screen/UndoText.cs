@@ -99,6 +99,8 @@ internal static class UndoText
             : $"failures undone; press {key} again to end: {ActionText.List([.. names])}";
     }
 
+    public static string OfOver(string title) => $"\"{title}\" is over already";
+
     public static string DescribeReturn(TargetNames agents) =>
         $"{agents.Short} {agents.Verb("is", "are")} back";
 

@@ -17,8 +17,7 @@ internal sealed record NoOfferWords(string Brief, string Text, string Advice = "
 }
 
 /// <summary>Puts the allocator's decision for one role and one agent into words.</summary>
-internal sealed class NoOfferText(
-    RoleSubscription role, Agent agent, Simulator simulator, bool hasReleasedWords)
+internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator simulator)
 {
     private const int ListedMax = 3;
 
@@ -84,18 +83,14 @@ internal sealed class NoOfferText(
 
     private NoOfferWords OfAgentAway()
     {
-        var state = hasReleasedWords
-            ? AgentConditions.ReleasedWordOf(agent.View, agent.Outage?.Kind)
-            : AgentConditions.WordOf(agent.View.Condition);
-        var words = OfAgent(state, "agents heal");
+        var words = OfAgent(AgentConditions.WordOf(agent.View.Condition), "agents heal");
         if (!agent.KeepsItsId)
         {
             return words with { EndLine = null, Advice = "\"agents add\" adds another agent" };
         }
 
-        var returned = hasReleasedWords ? "re-registered" : "reregistered";
         return agent.Outage is null
-            ? words with { EndLine = null, Advice = $"it is offered once it has {returned}" }
+            ? words with { EndLine = null, Advice = "it is offered once it has reregistered" }
             : words;
     }
 

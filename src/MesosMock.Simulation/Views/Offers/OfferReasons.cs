@@ -33,10 +33,6 @@ internal sealed class OfferReasons(Simulator simulator)
     // explanations each get their own reason.
     private const int SplitGroupMax = 20;
 
-    /// <summary>Whether agents' conditions have the words of <c>GET state</c>, which scripts may
-    /// match.</summary>
-    public bool HasReleasedWords { get; init; }
-
     /// <summary>The users' frameworks; those that have launched nothing come first.</summary>
     public IReadOnlyList<Framework> Frameworks => field ??= simulator.FrameworkTable.Known
         .Where(framework => !framework.IsPhantom)
@@ -66,7 +62,7 @@ internal sealed class OfferReasons(Simulator simulator)
     }
 
     public NoOfferWords WordsOf(RoleSubscription role, Agent agent) =>
-        new NoOfferText(role, agent, simulator, HasReleasedWords).Of(Decide(role, agent));
+        new NoOfferText(role, agent, simulator).Of(Decide(role, agent));
 
     /// <summary>The reasons why a framework gets no offers, starting with the agents that come
     /// closest to being offered.</summary>

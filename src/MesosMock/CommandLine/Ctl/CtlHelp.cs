@@ -69,7 +69,7 @@ internal static class CtlHelp
     private static ActionInfo[] FindActions(IReadOnlyList<string> words)
     {
         var name = string.Join(' ', words);
-        var startingWithName = ActionCatalogue.InfosWithAliases
+        var startingWithName = ActionCatalogue.Infos
             .Where(action => action.Name == name
                 || action.Name.StartsWith($"{name} ", StringComparison.Ordinal))
             .ToArray();

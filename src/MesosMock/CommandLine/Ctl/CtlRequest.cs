@@ -127,7 +127,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
     private static string? FindMeantQuery(string word)
     {
-        var isActionNoun = ActionCatalogue.InfosWithAliases.Any(info => info.Noun == word);
+        var isActionNoun = ActionCatalogue.Infos.Any(info => info.Noun == word);
         if (isActionNoun)
         {
             return null;

@@ -244,7 +244,7 @@ public sealed class RunningTaskTests
     public void The_tasks_stick_action_stalls_the_next_launch_with_the_same_task_name()
     {
         var effect = _cluster.Act("tasks stick task(web.1)");
-        Assert.StartsWith("for the next launch of web: ", effect, StringComparison.Ordinal);
+        Assert.EndsWith("when it is launched again", effect, StringComparison.Ordinal);
 
         Launch("web.2", "web");
         Launch("db.2", "db");
@@ -259,7 +259,7 @@ public sealed class RunningTaskTests
     public void The_tasks_drop_action_drops_only_the_next_launch_with_the_same_task_name()
     {
         var effect = _cluster.Act("tasks drop task(web.1) --next launch");
-        Assert.StartsWith("for the next launch of web: ", effect, StringComparison.Ordinal);
+        Assert.StartsWith("the next launch of task web.1 ", effect, StringComparison.Ordinal);
 
         foreach (var id in (string[])["db.2", "web.2", "web.3"])
         {
