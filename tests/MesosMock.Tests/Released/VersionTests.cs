@@ -32,6 +32,28 @@ public sealed class VersionTests
         Assert.Equal(ReleasedFiles.Folders.Select(one => one.Name).Order(), folders.Order());
     }
 
+    /// <summary>A figure names the version that was measured, and contributors handle
+    /// releases.</summary>
+    [Fact]
+    public void The_user_manual_names_no_earlier_version()
+    {
+        var earlier = Sections.Skip(1).Select(lines => Regex.Escape(lines[0].Split(' ')[0]));
+        var version = new Regex($@"(?<![\d.])({string.Join('|', earlier)})(?!\.?\d)");
+        var docs = Path.Combine(Checkout.Root, "docs");
+        var pages = Directory.GetFiles(docs, "*.md", SearchOption.AllDirectories)
+            .Where(page => new FileInfo(page).Directory?.Name is not ("results" or "contributing"))
+            .Append(Path.Combine(Checkout.Root, "README.md"))
+            .Append(Path.Combine(Checkout.Root, "config.example.toml"));
+
+        var mentions =
+            from page in pages
+            from line in File.ReadLines(page)
+            where version.IsMatch(line)
+            select $"{Path.GetFileName(page)}: {line}";
+
+        Assert.Empty(mentions);
+    }
+
     [Theory]
     [InlineData(null, "")]
     [InlineData("0123456789abcdef", " (0123456)")]
