@@ -137,8 +137,7 @@ public static class MockScenario
             throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
         }
 
-        var unknownNames = options.Variables.Keys
-            .Where(name => ScenarioOverrides.FindVariable(name, loaded.Variables) is null);
+        var unknownNames = options.Variables.Keys.Except(loaded.Variables);
         if (unknownNames.FirstOrDefault() is { } name)
         {
             throw new ArgumentException(

@@ -46,7 +46,7 @@ internal sealed class RemoteChecks(
 
     public void Play(CheckEntry check, FrameworkView framework) =>
         Send(cancellation => control.PlayCheckAsync(
-            CheckIds.Released(check.Id), framework.Id.Value, cancellation));
+            CheckIds.InFiles(check.Id), framework.Id.Value, cancellation));
 
     public void Cancel(long number) =>
         Send(cancellation => control.CancelCheckAsync(number, cancellation));

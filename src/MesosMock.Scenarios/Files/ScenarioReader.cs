@@ -366,10 +366,6 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
     /// <summary>The cluster's configuration keys that other command-line options
     /// override.</summary>
     public IReadOnlyList<FlagValue> Flags { get; init; } = [];
-
-    /// <summary>The variable that <c>--set NAME</c> replaces; null if there is none.</summary>
-    public static string? FindVariable(string name, IEnumerable<string> variables) =>
-        variables.Contains(name) ? name : null;
 }
 
 /// <summary>The result of reading a scenario file.</summary>

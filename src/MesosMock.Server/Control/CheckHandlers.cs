@@ -178,7 +178,7 @@ internal sealed class CheckHandlers(EndpointServices services)
 
     private static void Write(CheckEntry check, Utf8JsonWriter json)
     {
-        json.WriteString("id"u8, CheckIds.Released(check.Id));
+        json.WriteString("id"u8, CheckIds.InFiles(check.Id));
         json.WriteString("description"u8, check.Description);
         json.WriteString("obstacle"u8, check.Obstacle);
         json.WriteBoolean("may_end_framework"u8, check.MayEndFramework);
@@ -187,7 +187,7 @@ internal sealed class CheckHandlers(EndpointServices services)
     private void Write(HttpContext context, CheckRun run, Utf8JsonWriter json)
     {
         json.WriteNumber("number"u8, run.Number);
-        json.WriteString("check"u8, CheckIds.Released(run.Entry.Id));
+        json.WriteString("check"u8, CheckIds.InFiles(run.Entry.Id));
         json.WriteString("description"u8, run.Entry.Description);
         json.WriteString("framework"u8, run.Framework);
         json.WriteString("framework_id"u8, run.FrameworkId.Value);

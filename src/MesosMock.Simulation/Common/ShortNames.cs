@@ -35,21 +35,21 @@ internal static partial class ShortNames
     /// <summary>Whether a UUID is of a kind whose members all begin alike.</summary>
     public static bool BeginsLikeOthers(string uuid) => BeginsAlike().IsMatch(uuid);
 
-    /// <summary>The short forms that select an id: today's, and those of released versions.
-    /// </summary>
+    /// <summary>The short forms that select an id: the one on the screen, and those in
+    /// stored files.</summary>
     public static IEnumerable<string> FormsOf(string text)
     {
         yield return Of(text);
-        yield return Released(text);
+        yield return WithHashes(text);
         if (SwanId().IsMatch(text))
         {
             yield return ShortenOtherIds(text);
         }
     }
 
-    /// <summary>Shortens ids as versions before 0.6.0 did, which ended some names with a hash.
-    /// Users' scripts and scenario files may have such names, so they still select.</summary>
-    public static string Released(string text)
+    /// <summary>Shortens ids so that some end with a hash. Stored scenarios have such names, and no
+    /// migration can undo a hash, so they still select.</summary>
+    public static string WithHashes(string text)
     {
         if (text.Length < LengthMin)
         {

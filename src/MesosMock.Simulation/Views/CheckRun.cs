@@ -130,15 +130,15 @@ internal enum StepState
     Skipped,
 }
 
-/// <summary>The id of one <c>grade</c> check changed after its release. Every input accepts both
-/// ids, and machine-readable output keeps the released one.</summary>
+/// <summary>One <c>grade</c> check has another id in reports, baselines and the control API than
+/// on the screen. Every input accepts both.</summary>
 internal static class CheckIds
 {
     public const string Baseline = "baseline";
-    public const string ReleasedBaseline = "peace";
+    public const string BaselineInFiles = "peace";
 
     public static string Current(string id) =>
-        id.Equals(ReleasedBaseline, StringComparison.OrdinalIgnoreCase) ? Baseline : id;
+        id.Equals(BaselineInFiles, StringComparison.OrdinalIgnoreCase) ? Baseline : id;
 
-    public static string Released(string id) => id == Baseline ? ReleasedBaseline : id;
+    public static string InFiles(string id) => id == Baseline ? BaselineInFiles : id;
 }

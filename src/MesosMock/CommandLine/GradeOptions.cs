@@ -269,7 +269,7 @@ internal sealed class GradeOptions(string name, CommandContext context)
             var glob = new Glob(pattern);
             var matches = CheckCatalogue.All
                 .Where(check => glob.Matches(check.Id, ignoreCase: true)
-                    || glob.Matches(CheckIds.Released(check.Id), ignoreCase: true))
+                    || glob.Matches(CheckIds.InFiles(check.Id), ignoreCase: true))
                 .ToArray();
             if (matches.Length == 0)
             {

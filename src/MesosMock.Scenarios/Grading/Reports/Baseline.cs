@@ -37,7 +37,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         file.AddSyntaxErrors();
         var root = new TableReader(file, document.Root, "");
         root.RefuseOthersThan(
-            [.. CheckCatalogue.All.Select(check => check.Id), CheckIds.ReleasedBaseline]);
+            [.. CheckCatalogue.All.Select(check => check.Id), CheckIds.BaselineInFiles]);
         var entries = new Dictionary<string, KnownFailure>();
         foreach (var id in root.Keys)
         {
@@ -141,7 +141,7 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
     }
 
     private string WriteEntry(Check check) =>
-        $"\n# {check.Description}\n[{CheckIds.Released(check.Id)}]\n"
+        $"\n# {check.Description}\n[{CheckIds.InFiles(check.Id)}]\n"
         + $"verdict = {TomlText.Quote(Entries[check.Id].Verdict)}\n"
         + $"because = {TomlText.Quote(Entries[check.Id].Because)}\n";
 

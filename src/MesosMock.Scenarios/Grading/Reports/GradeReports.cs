@@ -127,7 +127,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         var text = new CauseText(cause);
         json.WriteString("title", text.Title);
         json.WriteString("remedy", text.Remedy);
-        var ids = cause.Checks.Select(one => CheckIds.Released(one.Result.Check.Id));
+        var ids = cause.Checks.Select(one => CheckIds.InFiles(one.Result.Check.Id));
         json.WriteStrings("checks", ids);
         json.Write(cause.Checks[0].Evidence);
     }
@@ -147,7 +147,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
     private void Write(Utf8JsonWriter json, CheckResult result)
     {
-        json.WriteString("id", CheckIds.Released(result.Check.Id));
+        json.WriteString("id", CheckIds.InFiles(result.Check.Id));
         json.WriteString("story", result.Check.Description);
         json.WriteString("verdict", result.VerdictWord);
         json.WriteString("damage", result.Damage is null ? null : result.Word);
@@ -208,7 +208,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             outcome = JUnitOutcome.Skipped;
         }
 
-        var id = CheckIds.Released(result.Check.Id);
+        var id = CheckIds.InFiles(result.Check.Id);
         var family = id.Split('-')[0];
         return new JUnitCase($"grade.{family}", id, result.Duration, outcome)
         {

@@ -48,7 +48,7 @@ internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
         });
 
         // Programs find a log by the id in the JSON report, which differs for this check.
-        return name == CheckIds.Baseline ? Write + Open(CheckIds.ReleasedBaseline) : Write;
+        return name == CheckIds.Baseline ? Write + Open(CheckIds.BaselineInFiles) : Write;
 
         void Write(string text) => ChangeFiles(() => Append(path, text));
     }
@@ -59,7 +59,7 @@ internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
 
     private IEnumerable<string> FindLogs()
     {
-        var ids = CheckCatalogue.All.Select(check => check.Id).Append(CheckIds.ReleasedBaseline);
+        var ids = CheckCatalogue.All.Select(check => check.Id).Append(CheckIds.BaselineInFiles);
         var names = ids.ToHashSet();
         var paths = Directory.Exists(folder)
             ? Directory.GetFiles(folder, "*.log", new EnumerationOptions())
@@ -74,7 +74,7 @@ internal sealed partial class FrameworkLogs(string folder, TextWriter errors)
     private string[] FindLogsWithoutHead()
     {
         var baseline = PathOf(CheckIds.Baseline);
-        var copy = PathOf(CheckIds.ReleasedBaseline);
+        var copy = PathOf(CheckIds.BaselineInFiles);
         var isOwnFolder = UserFile.Holds(baseline, OutputKind.Any)
             && UserFile.Holds(copy, OutputKind.Any)
             && !UserFile.Holds(baseline, OutputKind.FrameworkLog)

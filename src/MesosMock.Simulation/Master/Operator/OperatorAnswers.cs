@@ -299,23 +299,6 @@ internal abstract class AnswerPart
         /// gives equal objects.</summary>
         public IEnumerable<object> Sources { get; }
 
-        /// <summary>This property is always null, and is kept for existing programs that read
-        /// it.</summary>
-        public object? Form { get; }
-
-        /// <summary>One writer for each item of the repeated field. Kept for programs that use
-        /// 0.1.0.</summary>
-        public IEnumerable<Action<WireFormat, IBufferWriter<byte>>> Writers
-        {
-            get
-            {
-                foreach (var source in Sources)
-                {
-                    yield return (format, output) => _write(source, format, output);
-                }
-            }
-        }
-
         /// <summary>Converts a source object to an item of the repeated field and serializes it.
         /// Any thread may call it.</summary>
         public void Write(object source, WireFormat format, IBufferWriter<byte> output) =>

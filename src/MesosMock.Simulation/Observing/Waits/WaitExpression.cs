@@ -138,7 +138,4 @@ internal sealed class WaitExpression
     /// nothing so far; null for none.</summary>
     internal Unmatched? FindObstacle(Simulator simulator) =>
         _root.FindUnmatched(new KnownNames(simulator), mustHold: false).FirstOrDefault();
-
-    /// <summary>The old, released name of <see cref="DescribeUnmet"/>.</summary>
-    public IReadOnlyList<string> Misses() => DescribeUnmet();
 }
