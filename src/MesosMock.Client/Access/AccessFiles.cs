@@ -2,9 +2,9 @@ using System.Collections.Concurrent;
 using System.Net.Security;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using MesosMock.Client.Files;
 
 namespace MesosMock.Client.Access;
 
@@ -16,8 +16,8 @@ internal static class AccessFiles
 {
     private const string Scheme = "file://";
 
-    // Limits how much of a file is read, because a device or a pipe may be endless.
-    private const int CharactersMax = 1 << 20;
+    // A device or a pipe may be endless.
+    private const int BytesMax = 1 << 20;
 
     // Caches the content of pipes, such as a shell's process substitution, which can be read only
     // once.
@@ -178,7 +178,8 @@ internal static class AccessFiles
         {
             return Pipes.GetValueOrDefault(path) ?? ReadFile(path);
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error)
+            when (error is IOException or UnauthorizedAccessException or FormatException)
         {
             var reason = error switch
             {
@@ -193,20 +194,15 @@ internal static class AccessFiles
 
     private static string ReadFile(string path)
     {
-        using var reader = new StreamReader(path);
-        var text = new StringBuilder();
-        while (text.Length < CharactersMax)
+        using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read);
+        var bytes = new byte[BytesMax + 1];
+        var count = file.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+        if (count > BytesMax)
         {
-            var character = reader.Read();
-            if (character < 0)
-            {
-                break;
-            }
-
-            text.Append((char)character);
+            throw new FormatException($"it is larger than {BytesMax >> 20} MB");
         }
 
-        var isPipe = !reader.BaseStream.CanSeek;
-        return isPipe ? Pipes.GetOrAdd(path, text.ToString()) : text.ToString();
+        var text = TextFile.Decode(bytes[..count]);
+        return file.CanSeek ? text : Pipes.GetOrAdd(path, text);
     }
 }

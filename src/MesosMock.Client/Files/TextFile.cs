@@ -5,12 +5,13 @@ namespace MesosMock.Client.Files;
 /// <summary>Reads and writes text files: UTF-8, or UTF-16 with its byte order mark.</summary>
 internal static class TextFile
 {
-    public const char ByteOrderMark = '\uFEFF';
-
     /// <summary>What a reader returns in place of a broken character of UTF-16.</summary>
     public const char Replacement = '\uFFFD';
 
-    public const string Fix = "save the file as UTF-8";
+    private const char ByteOrderMark = '\uFEFF';
+    private const string Fix = "save the file as UTF-8";
+    private const string HasNull =
+        $"has a null character, as in UTF-16 without a byte order mark; {Fix}";
 
     // A reader stays strict after the mark of UTF-8 only if its encoding has that mark, too.
     private static readonly UTF8Encoding StrictUtf8 =
@@ -44,6 +45,33 @@ internal static class TextFile
         }
 
         return FindProblem(text) is { } problem ? throw new FormatException(problem) : text;
+    }
+
+    /// <summary>Reads on from a reader of <see cref="Open"/>, and checks the text as
+    /// <see cref="Decode"/> does.</summary>
+    /// <param name="reader">The reader.</param>
+    /// <param name="read">Reads a line; null at the end.</param>
+    /// <exception cref="FormatException">The message has the cause and the fix.</exception>
+    public static string? ReadLine(StreamReader reader, Func<StreamReader, string?> read)
+    {
+        string? line;
+        try
+        {
+            line = read(reader);
+        }
+        catch (DecoderFallbackException error)
+        {
+            throw new FormatException($"this line or a later one is not UTF-8; {Fix}", error);
+        }
+
+        if (reader.CurrentEncoding is not UTF8Encoding && line?.Contains(Replacement) == true)
+        {
+            throw new FormatException($"the line is broken UTF-16; {Fix}");
+        }
+
+        return line is ['\0', ..] or [_, '\0', ..]
+            ? throw new FormatException($"the line {HasNull}")
+            : line;
     }
 
     /// <summary>Encodes a text like the file that it replaces, with a mark if that has one.
@@ -86,9 +114,8 @@ internal static class TextFile
 
     /// <summary>Later null characters are allowed: they separate the words of /proc/PID/cmdline.
     /// </summary>
-    public static string? FindEarlyNull(string text) => text is ['\0', ..] or [_, '\0', ..]
-        ? $"line 1 has a null character, as in UTF-16 without a byte order mark; {Fix}"
-        : null;
+    private static string? FindEarlyNull(string text) =>
+        text is ['\0', ..] or [_, '\0', ..] ? $"line 1 {HasNull}" : null;
 
     private static int FindBrokenLine(string text) =>
         text.AsSpan(0, text.IndexOf(Replacement)).Count('\n') + 1;

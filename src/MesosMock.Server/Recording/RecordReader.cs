@@ -42,11 +42,6 @@ internal sealed class RecordReader : IDisposable
             throw new RecordException(1, "the file is empty");
         }
 
-        if (TextFile.FindEarlyNull(text) is { } problem)
-        {
-            throw new RecordException(1, problem);
-        }
-
         return TranslateErrors<(ClusterOptions, Instant)>(() =>
         {
             using var document = JsonDocument.Parse(text);
@@ -71,7 +66,13 @@ internal sealed class RecordReader : IDisposable
     /// <exception cref="RecordException">The line is invalid.</exception>
     public RecordedLine? ReadLine()
     {
-        if (ReadText() is not { } text)
+        var text = ReadText();
+        while (text?.Trim() is "")
+        {
+            text = ReadText();
+        }
+
+        if (text is null)
         {
             return null;
         }
@@ -102,29 +103,26 @@ internal sealed class RecordReader : IDisposable
         _lineNumber++;
         try
         {
-            // Reject a non-JSON file by its first character: it may have no line break, and would
-            // be read up to the line limit.
-            if (_lineNumber == 1 && _lines.Peek() is not (EndOfFile or '{' or '[' or ' '))
-            {
-                throw new RecordException(_lineNumber, "it is not JSON");
-            }
-
-            return _lines.ReadLine();
+            return TextFile.ReadLine(_lines, ReadJsonLine);
         }
-        catch (DecoderFallbackException) when (_bytes.HasEnded)
+        catch (FormatException error)
+            when (error.InnerException is DecoderFallbackException && _bytes.HasEnded)
         {
             // The writing process was killed in the middle of a character.
             return null;
         }
-        catch (DecoderFallbackException)
-        {
-            throw new RecordException(_lineNumber, $"it is not UTF-8; {TextFile.Fix}");
-        }
-        catch (InvalidDataException error)
+        catch (Exception error) when (error is FormatException or InvalidDataException)
         {
             throw new RecordException(_lineNumber, error.Message);
         }
     }
+
+    /// <summary>Refuses a file that is not JSON by its first character: it may have no line break,
+    /// and would be read up to the line limit.</summary>
+    private string? ReadJsonLine(StreamReader lines) =>
+        _lineNumber == 1 && lines.Peek() is not (EndOfFile or '{' or '[' or ' ')
+            ? throw new RecordException(_lineNumber, "it is not JSON")
+            : lines.ReadLine();
 
     private RecordedLine Read(JsonElement line)
     {

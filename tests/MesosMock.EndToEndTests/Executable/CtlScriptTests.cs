@@ -97,6 +97,19 @@ public sealed class CtlScriptTests
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task Standard_input_that_is_not_UTF_8_is_refused_with_the_cause()
+    {
+        await using var mock = await OwnMaster.StartInRealTimeAsync();
+        var script = $"printf 'frameworks error all \\344x\\n' | \"$0\" ctl --port {mock.Port} -";
+
+        var (exitCode, _, errors) =
+            await Programs.RunAsync(new("sh", ["-c", script, MockProgram.Path]), "");
+
+        Assert.Equal(2, exitCode);
+        Assert.StartsWith("standard input:1: this line or a later one is not UTF-8", errors);
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_ctl_script_without_commands_is_an_error_with_exit_code_2()
     {
         using var file = new TemporaryFile("# nothing\n");

@@ -28,6 +28,16 @@ public sealed class ClientAccessTests : IDisposable
     }
 
     [Fact]
+    public void A_credential_file_in_Latin_1_is_refused_with_the_cause()
+    {
+        File.WriteAllText(_file.Path, "ann gehäim", Encoding.Latin1);
+
+        var problems = new ClientAccess { Credential = $"file://{_file.Path}" }.FindProblems();
+
+        Assert.EndsWith("line 1 is not UTF-8; save the file as UTF-8", Assert.Single(problems));
+    }
+
+    [Fact]
     public void Client_credential_and_TLS_file_errors_are_listed_together_without_secrets()
     {
         File.WriteAllText(_file.Path, """{"principal":"ann","secret":hush}""");

@@ -111,15 +111,24 @@ public sealed class RecordReaderTests
         Assert.Null(reader.ReadLine());
     }
 
-    [Fact]
-    public void A_byte_that_is_not_UTF_8_before_the_end_is_refused_with_the_cause()
+    [Theory]
+    [InlineData("latin1", "", "is not UTF-8")]
+    [InlineData("utf-16", "", "UTF-16 without a byte order mark")]
+    [InlineData("utf-16", "\uFEFF", null)]
+    [InlineData("utf-8", "\uFEFF", null)]
+    public void A_record_in_another_encoding_is_read_or_refused_with_the_cause(
+        string encoding, string mark, string? cause)
     {
-        using var file = new MemoryStream(Encoding.Latin1.GetBytes(
-            $"{HeaderOf("{}")}\n{{{Act}{{\"Line\":\"ü\"}}}}\n"));
+        using var file = new MemoryStream(Encoding.GetEncoding(encoding).GetBytes(
+            $"{mark}{HeaderOf("{}")}\r\n{{{Act}{{\"Line\":\"ü\"}}}}\r\n\r\n\r\n"));
 
-        var error = Assert.Throws<RecordException>(() => Replay.Run(file));
+        if (cause is null)
+        {
+            Assert.Equal(1, Replay.Run(file).Commands);
+            return;
+        }
 
-        Assert.Contains("UTF-8", error.Message);
+        Assert.Contains(cause, Assert.Throws<RecordException>(() => Replay.Run(file)).Message);
     }
 
     [Fact]

@@ -9,7 +9,6 @@ namespace MesosMock.Simulation.Master;
 /// </summary>
 internal sealed class AclReader
 {
-    private const char ByteOrderMark = '\uFEFF';
     private const string Permissive = "permissive";
     private const string Principals = "principals";
     private const string Type = "type";
@@ -28,7 +27,7 @@ internal sealed class AclReader
 
     public AclReader(string text)
     {
-        var root = AclNode.Parse(text.TrimStart(ByteOrderMark), Problems);
+        var root = AclNode.Parse(text, Problems);
         if (root is null || !ExpectObject(root, "the text"))
         {
             return;

@@ -34,7 +34,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     /// <returns>The request; null for an empty line or a comment.</returns>
     private static CtlRequest? Read(string text)
     {
-        var line = text.TrimStart(TextFile.ByteOrderMark).Trim();
+        var line = text.Trim();
         if (line.StartsWith(Command, StringComparison.Ordinal))
         {
             line = line[Command.Length..];
@@ -99,7 +99,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     /// <summary>Reads on another thread, so that Ctrl-C can stop a read that blocks.</summary>
     private static Task<string?> ReadLineAsync(
         StreamReader input, CancellationToken cancellationToken) =>
-        Task.Run(() => ReadLine(input)).WaitAsync(cancellationToken);
+        Task.Run(() => TextFile.ReadLine(input, ReadLine)).WaitAsync(cancellationToken);
 
     /// <returns>The line, which is cut if it is too long; null at the end.</returns>
     private static string? ReadLine(StreamReader input)
@@ -152,12 +152,25 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
 
     private async Task<int> RunInputAsync(CancellationToken cancellationToken)
     {
-        using var input = new StreamReader(context.OpenInput());
-        var number = 0;
-        while (await ReadLineAsync(input, cancellationToken) is { } line)
+        using var input = TextFile.Open(context.OpenInput());
+        for (var number = 1; ; number++)
         {
-            number++;
             var place = $"standard input:{number}";
+            string? line;
+            try
+            {
+                line = await ReadLineAsync(input, cancellationToken);
+            }
+            catch (FormatException error)
+            {
+                return Refuse($"{place}: {error.Message}");
+            }
+
+            if (line is null)
+            {
+                return ExitCodes.Good;
+            }
+
             if (line.Length > LineLengthMax)
             {
                 return Refuse($"{place}: a line has at most {LineLengthMax} characters");
@@ -169,8 +182,6 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
                 return code;
             }
         }
-
-        return ExitCodes.Good;
     }
 
     private async Task<int> RunLineAsync(
