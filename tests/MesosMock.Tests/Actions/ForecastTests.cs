@@ -32,12 +32,12 @@ public sealed class ForecastTests
     [Theory]
     [InlineData(
         "agents partition agent:S0",
-        "partitions S0: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST after "
-            + "1 s; back after 60 s")]
+        "partitions S0: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST "
+            + "after 1 s; back after 60 s")]
     [InlineData(
         "agents partition agent:S0 --detect 90s --return-after never",
-        "partitions S0: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST after "
-            + "90 s")]
+        "partitions S0: 4 tasks of web become TASK_UNREACHABLE, 1 task of db becomes TASK_LOST "
+            + "after 90 s")]
     [InlineData(
         "agents partition agent:S0 --detect 9s --return-after 5s",
         "partitions S0 for 5 s: no task is lost")]

@@ -5,6 +5,9 @@ namespace MesosMock.Tests.Released;
 /// <summary>Finds content of a released document that the current one lacks.</summary>
 internal static class ReleasedJson
 {
+    // The examples of the OpenAPI document have sentences, too.
+    private const string Example = "example";
+
     /// <summary>JSON members with human-readable text, which may change between releases. The
     /// values that a "range" allows are tested with action lines.</summary>
     private static readonly string[] Prose =
@@ -26,6 +29,7 @@ internal static class ReleasedJson
         return released.ValueKind switch
         {
             JsonValueKind.Object => released.EnumerateObject()
+                .Where(part => part.Name != Example)
                 .Where(part => !Prose.Contains(part.Name)
                     || part.Value.ValueKind == JsonValueKind.Object)
                 .SelectMany(part => today.TryGetProperty(part.Name, out var now)

@@ -113,14 +113,14 @@ public sealed class RecordReaderTests
 
     [Theory]
     [InlineData("latin1", "", "is not UTF-8")]
-    [InlineData("utf-16", "", "UTF-16 without a byte order mark")]
+    [InlineData("utf-16", "", "UTF-16 without a byte order mark", "u")]
     [InlineData("utf-16", "\uFEFF", null)]
     [InlineData("utf-8", "\uFEFF", null)]
     public void A_record_in_another_encoding_is_read_or_refused_with_the_cause(
-        string encoding, string mark, string? cause)
+        string encoding, string mark, string? cause, string text = "ü")
     {
         using var file = new MemoryStream(Encoding.GetEncoding(encoding).GetBytes(
-            $"{mark}{HeaderOf("{}")}\r\n{{{Act}{{\"Line\":\"ü\"}}}}\r\n\r\n\r\n"));
+            $"{mark}{HeaderOf("{}")}\r\n{{{Act}{{\"Line\":\"{text}\"}}}}\r\n\r\n\r\n"));
 
         if (cause is null)
         {
