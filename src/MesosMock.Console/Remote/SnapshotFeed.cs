@@ -71,7 +71,7 @@ internal sealed class SnapshotFeed(ControlClient control, RemoteAddress address)
 
         using var response = await control.OpenAsync(route, timeout.Token).ConfigureAwait(false);
         if (response.StatusCode != HttpStatusCode.OK
-            || HeaderOf(response, SnapshotHeaders.Version) is not { } version
+            || HeaderOf(response, MockVersion.Header) is not { } version
             || HeaderOf(response, SnapshotHeaders.Format) is not { } format)
         {
             throw new ConnectionProblemException(

@@ -21,7 +21,7 @@ internal readonly record struct FailureCounts(int OnOneAgent, int OfOneWork, int
 
     public static FailureCounts Of(IEnumerable<ToldFailure> told)
     {
-        var failures = told.Where(one => one.Agent is not null && one.State.IsFailure()).ToList();
+        var failures = told.Where(one => one.State.IsFailure()).ToList();
         if (failures is [])
         {
             return default;

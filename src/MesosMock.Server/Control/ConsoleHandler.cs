@@ -35,7 +35,6 @@ internal sealed class ConsoleHandler(EndpointServices services)
         var part = await connection.NextAsync(RequestQuery.Of(context)["describe"], stop.Token);
         var headers = context.Response.Headers;
         headers.CacheControl = "no-store";
-        headers[SnapshotHeaders.Version] = ProgramVersion.Text;
         headers[SnapshotHeaders.Format] = SourceCommit.Text ?? SnapshotHeaders.NoCommit;
         headers[SnapshotHeaders.Run] = _run;
         headers[SnapshotHeaders.Part] = connection.Part;

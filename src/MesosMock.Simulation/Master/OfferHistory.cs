@@ -66,8 +66,7 @@ internal sealed class OfferHistory
     }
 }
 
-/// <summary>The outcome of an offer. Snapshots store these values by number, so add new values at
-/// the end.</summary>
+/// <summary>The outcome of an offer.</summary>
 internal enum OfferOutcome
 {
     Outstanding,

@@ -37,9 +37,6 @@ internal static class SnapshotHeaders
     /// <summary>The media type of the answer's body.</summary>
     public const string MediaType = "application/vnd.mesosmock.snapshots";
 
-    /// <summary>The header with the program's version: <see cref="ProgramVersion"/>.</summary>
-    public const string Version = "MesosMock-Version";
-
     /// <summary>The header with the commit of the mock's sources, since any commit may change the
     /// format; <see cref="NoCommit"/> for sources without a history.</summary>
     public const string Format = "MesosMock-Format";

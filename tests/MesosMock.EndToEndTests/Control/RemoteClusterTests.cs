@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
+using MesosMock.Client.Control;
 using MesosMock.Console.Data;
 using MesosMock.Simulation.Transfer;
 using MesosMock.Testing;
@@ -248,7 +249,7 @@ public sealed class RemoteClusterTests
 
         using var response = await control.OpenAsync("console", default);
 
-        var version = Assert.Single(response.Headers.GetValues(SnapshotHeaders.Version));
+        var version = Assert.Single(response.Headers.GetValues(MockVersion.Header));
         var commit = Assert.Single(response.Headers.GetValues(SnapshotHeaders.Format));
         var end = commit == SnapshotHeaders.NoCommit ? "" : $" ({commit})";
         Assert.Equal(MesosMock.CommandLine.ProgramBuild.Text, $"mesosmock {version}{end}");

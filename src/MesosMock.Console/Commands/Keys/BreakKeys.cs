@@ -140,7 +140,7 @@ internal static class BreakKeys
     }
 
     private static BreakpointView? FindBreakpoint(string expression, ConsoleContext context) =>
-        context.View?.Breaks?.Breakpoints.FirstOrDefault(set => set.Expression == expression);
+        context.View?.Breaks.Breakpoints.FirstOrDefault(set => set.Expression == expression);
 
     private static void Toggle(string expression, ConsoleContext context)
     {

@@ -123,7 +123,7 @@ internal static class RemoteConsole
         try
         {
             var connection = await client.ConnectAsync(cancellationToken);
-            return connection?.FindMaster(address) ?? address.OriginalString;
+            return connection.FindMaster(address);
         }
         catch (Exception error) when (error is JsonException or ControlException)
         {
