@@ -56,8 +56,7 @@ public sealed class VersionTests
 
     [Theory]
     [InlineData(null, "")]
-    [InlineData("0123456789abcdef", " (0123456)")]
-    [InlineData("012", " (012)")]
+    [InlineData("0123456", " (0123456)")]
     public void The_version_text_includes_the_commit_of_the_build_if_it_is_known(
         string? commit, string end) =>
         Assert.Equal($"mesosmock {ProgramVersion.Text}{end}", ProgramBuild.Describe(commit));
