@@ -8,7 +8,7 @@ namespace MesosMock.Server.Recording;
 
 /// <summary>
 /// A digest of what frameworks, executors and operators have received so far, and of the orders to
-/// processes. It covers no sentence of the mock, so a new wording changes no record.
+/// processes. It covers no sentence that only people read, so a new wording changes no record.
 /// </summary>
 internal sealed class RunDigest : IDisposable
 {
@@ -57,6 +57,12 @@ internal sealed class RunDigest : IDisposable
                 WriteNumber(snapshot.Cluster.CountAgentsEver());
                 WriteNumber(snapshot.Cluster.Frameworks.Count);
                 WriteNumber(snapshot.Cluster.CompletedFrameworks.Count);
+                break;
+            case Effect.Fault fault:
+                // Some faults, such as conn.refused, reach peers through no other effect.
+                WriteNumber(fault.Rule);
+                WriteText(fault.FaultId);
+                WriteNumber((long)fault.Moment);
                 break;
             case Effect.Shape or Effect.Cut or Effect.EndStream or Effect.EndExecutorStream
                 or Effect.Listen or Effect.OfProcesses:

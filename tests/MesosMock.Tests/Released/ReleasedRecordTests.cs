@@ -22,7 +22,6 @@ public sealed class ReleasedRecordTests
         // The first line is the header, and the last one marks the end.
         Assert.Equal(lines.Length - 2, result.Commands);
         Assert.False(result.IsCutShort);
-        Assert.True(result.IsOfOtherVersion);
     }
 
     [Fact]
@@ -30,6 +29,7 @@ public sealed class ReleasedRecordTests
     {
         var result = Run(LinesOfFormat2());
 
+        Assert.True(result.IsOfOtherVersion);
         Assert.False(result.HasDigests);
         Assert.Null(result.Difference);
     }

@@ -66,6 +66,9 @@ public sealed class RunDigestTests
             new Effect.SignalProcess(1, ProcessSignal.Kill),
             new Effect.SignalProcess(2, ProcessSignal.Kill),
             new Effect.DeleteDirectory("/volume"),
+            new Effect.Fault(1, "conn.refused", FaultMoment.Fired, ""),
+            new Effect.Fault(1, "conn.refused", FaultMoment.Healed, ""),
+            new Effect.Fault(1, "tls.expire", FaultMoment.Fired, ""),
             new Effect.Note(NoteLevel.Warning, "stands for no effect"),
         ];
 
