@@ -10,6 +10,7 @@ internal static class TextFile
 
     private const char ByteOrderMark = '\uFEFF';
     private const string Fix = "save the file as UTF-8";
+    private const string HasOnlyCr = "the lines end with CR alone; save the file with LF or CRLF";
     private const string HasNull =
         $"has a null character, as in UTF-16 without a byte order mark; {Fix}";
 
@@ -69,9 +70,13 @@ internal static class TextFile
             throw new FormatException($"the line is broken UTF-16; {Fix}");
         }
 
-        return line is ['\0', ..] or [_, '\0', ..]
-            ? throw new FormatException($"the line {HasNull}")
-            : line;
+        return line switch
+        {
+            ['\0', ..] or [_, '\0', ..] => throw new FormatException($"the line {HasNull}"),
+            _ when line.AsSpan().TrimEnd('\r').Contains('\r') =>
+                throw new FormatException(HasOnlyCr),
+            _ => line,
+        };
     }
 
     /// <summary>Encodes a text like the file that it replaces, with a mark if that has one.
@@ -107,8 +112,7 @@ internal static class TextFile
     {
         _ when FindEarlyNull(text) is { } problem => problem,
         [ByteOrderMark, ..] => "line 1 begins with two byte order marks; remove one",
-        _ when text.Contains('\r') && !text.Contains('\n') =>
-            "the lines end with CR alone; save the file with LF or CRLF",
+        _ when text.Contains('\r') && !text.Contains('\n') => HasOnlyCr,
         _ => null,
     };
 

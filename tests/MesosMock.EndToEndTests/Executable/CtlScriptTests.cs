@@ -96,17 +96,20 @@ public sealed class CtlScriptTests
         Assert.Contains("no # comment", journal);
     }
 
-    [LinuxFact(Linux.Processes)]
-    public async Task Standard_input_that_is_not_UTF_8_is_refused_with_the_cause()
+    [LinuxTheory(Linux.Processes)]
+    [InlineData(@"frameworks error all \344x\n", "this line or a later one is not UTF-8")]
+    [InlineData(@"heal # first\ragents kill all\r", "the lines end with CR alone")]
+    public async Task Standard_input_that_is_no_usual_text_is_refused_with_the_cause(
+        string bytes, string cause)
     {
         await using var mock = await OwnMaster.StartInRealTimeAsync();
-        var script = $"printf 'frameworks error all \\344x\\n' | \"$0\" ctl --port {mock.Port} -";
+        var script = $"printf '{bytes}' | \"$0\" ctl --port {mock.Port} -";
 
         var (exitCode, _, errors) =
             await Programs.RunAsync(new("sh", ["-c", script, MockProgram.Path]), "");
 
         Assert.Equal(2, exitCode);
-        Assert.StartsWith("standard input:1: this line or a later one is not UTF-8", errors);
+        Assert.StartsWith($"standard input:1: {cause}", errors);
     }
 
     [LinuxFact(Linux.Processes)]
