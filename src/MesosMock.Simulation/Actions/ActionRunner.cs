@@ -246,7 +246,8 @@ internal sealed class ActionContext(
         }
 
         if (selector is { Names: [], Fields: [{ Field: TargetField.Agent, Globs: [var agent] }] }
-            && kind == TargetKind.Offer && !agent.IsOpen)
+            && kind == TargetKind.Offer && line.Selectors.Count == 1
+            && simulator.ActionTargets.NamesOf(TargetKind.Agent).Contains(agent.Text))
         {
             return $"agent {ShortNames.Of(agent.Text)} has no offer now";
         }

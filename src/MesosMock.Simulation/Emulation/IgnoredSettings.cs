@@ -41,13 +41,18 @@ internal static class IgnoredSettings
     /// <param name="length">The parameter or setting with the partition's length.</param>
     public static ActionSentence OfUnnoticed(string detection, string length) =>
         $"the agent is back before the master notices, which takes {detection}; "
-        + $"raise \"{SettingText.FindLabel(length) ?? FieldText.LabelOf(length)}\"";
+        + $"raise {NameOf(length)}";
+
+    /// <summary>The user's next step is to change it, so a setting has its key, too.</summary>
+    private static string NameOf(string name) => SettingText.FindLabel(name) is { } label
+        ? $"\"{label}\" ({name})"
+        : $"\"{FieldText.LabelOf(name)}\"";
 
     private static ActionSentence DescribeIdle(string setting, string[] others)
     {
         var cause = others is []
             ? "while all ratios of agents are 0%"
-            : $"until you raise {string.Join(" or ", others.Select(FieldText.SubjectOf))}";
+            : $"until you raise {string.Join(" or ", others.Select(NameOf))}";
         return ActionSentence.OfField(setting, $" has no effect {cause}");
     }
 

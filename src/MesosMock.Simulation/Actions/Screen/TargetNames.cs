@@ -91,6 +91,22 @@ internal sealed record TargetNames(string Long, string Short, int Count)
         return new(text, text, Count: 0);
     }
 
+    /// <summary>The targets of selectors that match nothing yet.</summary>
+    private static TargetNames OfLaterTargets(TargetKind kind, IReadOnlyList<Selector> selectors)
+    {
+        var nouns = $"{SelectorParser.WordOf(kind)}s";
+        var text = selectors switch
+        {
+            [{ Kind: null }] => $"all {nouns}",
+            [{ Fields: [], Names: [{ IsOpen: true } names] } one] when one.Kind == kind =>
+                $"{nouns} {ShortNames.Of(names.Text)}",
+            _ => null,
+        };
+        return text is null
+            ? OfSelectors(selectors)
+            : new(text, text, Count: 0) { IsPlural = true };
+    }
+
     private static TargetNames Find(
         TargetKind? kind,
         IReadOnlyList<Selector> selectors,
@@ -106,7 +122,7 @@ internal sealed record TargetNames(string Long, string Short, int Count)
             [.. selectors.SelectMany(one => simulator.ActionTargets.Find(wanted, one)).Distinct()];
         if (matches is [])
         {
-            return OfSelectors(selectors);
+            return OfLaterTargets(wanted, selectors);
         }
 
         var taken = countTaken(matches.Length);
