@@ -242,10 +242,10 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
         {
             var from = X(stretch.From);
             var to = X(until);
-            var title = stretch.Phase == Phase.Well
-                ? $"{NameOf(lane)}: {stretch.State}"
-                : $"{stretch.State} from {TextOf(stretch.From)}";
             var state = LaneStates.WordOf(stretch.State);
+            var title = stretch.Phase == Phase.Well
+                ? $"{NameOf(lane)}: {state}"
+                : $"{state} from {TextOf(stretch.From)}";
             var text = lane.Kind == LaneKind.Task && stretch.Phase == Phase.Well
                 ? NameOf(lane)
                 : state.ToLowerInvariant();
@@ -408,8 +408,8 @@ internal sealed class TimelinePicture(HtmlText html, Timeline timeline, int room
         html.AddMarkup("<details><summary>The timeline as text</summary><ul>");
         foreach (var lane in lanes)
         {
-            var states = StretchesOf(lane)
-                .Select(part => $"{part.Stretch.State} from {TextOf(part.Stretch.From)}");
+            var states = StretchesOf(lane).Select(part =>
+                $"{LaneStates.WordOf(part.Stretch.State)} from {TextOf(part.Stretch.From)}");
             html.Add($"<li>{NameOf(lane)}: {string.Join(", ", states)}");
         }
 
