@@ -91,12 +91,6 @@ internal abstract record ReplyContent
 
     /// <summary>A snapshot of an agent's own state, taken when the command was handled.</summary>
     public sealed record Agent(AgentProcessView Process) : ReplyContent;
-
-    /// <summary>For each action line, why it is not possible now; null if it is possible.</summary>
-    public sealed record Checks(IReadOnlyList<string?> Reasons) : ReplyContent;
-
-    /// <summary>For each action line, what it would do; null where that is not certain.</summary>
-    public sealed record Forecasts(IReadOnlyList<string?> Texts) : ReplyContent;
 }
 
 /// <summary>How an HTTP response ends when a fault truncates it.</summary>

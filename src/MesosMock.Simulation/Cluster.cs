@@ -235,11 +235,6 @@ internal sealed class Cluster
                 return ViewAgent(id) is { } agent
                     ? Ok(new ReplyContent.Agent(agent))
                     : CallReply.NotFound("");
-            case Command.Check { Lines: var lines }:
-                var reasons = FindRefusals(lines).Select(refusal => refusal?.Message);
-                return Ok(new ReplyContent.Checks([.. reasons]));
-            case Command.Foretell { Lines: var lines }:
-                return Ok(new ReplyContent.Forecasts(Forecast(lines)));
             case Command.Act act:
                 return _simulator.Actions.Act(act.Line);
             default:

@@ -14,8 +14,7 @@ internal abstract record Command
     /// <summary>Whether the command has no influence on the cluster, and so is in no journal and no
     /// record file.</summary>
     public bool OnlyReads() =>
-        this is Read or View or PrepareView or ViewAgent or ViewMaster or Check or Foretell
-            or Observe;
+        this is Read or View or PrepareView or ViewAgent or ViewMaster or Observe;
 
     /// <summary>
     /// A framework opened a stream with a valid SUBSCRIBE; the 200 is already sent.
@@ -116,18 +115,6 @@ internal abstract record Command
     /// <summary>Requests a snapshot of one agent's own state. Changes nothing; answered with
     /// <see cref="ReplyContent.Agent"/>.</summary>
     public sealed record ViewAgent(AgentId AgentId) : Command;
-
-    /// <summary>
-    /// Asks which lines of the action language would be refused now. Changes nothing; answered with
-    /// <see cref="ReplyContent.Checks"/>.
-    /// </summary>
-    public sealed record Check(IReadOnlyList<string> Lines) : Command;
-
-    /// <summary>
-    /// Asks what lines of the action language would do now. Changes nothing; answered with
-    /// <see cref="ReplyContent.Forecasts"/>.
-    /// </summary>
-    public sealed record Foretell(IReadOnlyList<string> Lines) : Command;
 
     /// <summary>Runs a line of the action language.</summary>
     public sealed record Act(string Line) : Command;

@@ -14,10 +14,8 @@ internal static class ExpectationToml
         var values = ConfigurationReport.RowsOf(section => DesignReader.Read(section, design))
             .ToDictionary(row => row.Key, row => row.Value);
 
-        // The changes of a newer mock may have further keys.
-        var known = changes.Values.Where(pair => ExpectationKey.Find(pair.Key) is not null);
         List<KeyValuePair<string, string>> keys = [];
-        foreach (var (key, text) in known)
+        foreach (var (key, text) in changes.Values)
         {
             var path = key == RunTimes.Key ? runTimePath : $"{FrameworkDesign.Table}.{key}";
             var isUnstated = text == FrameworkDesign.Unstated;

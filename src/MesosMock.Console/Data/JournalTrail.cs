@@ -196,7 +196,7 @@ internal static class JournalTrail
         var next = journal.Read(entry.Sequence, WindowSize);
         foreach (var later in next)
         {
-            if (ActionNote.Read(entry, later) is { } effect)
+            if (ActionSummary.Find(entry, later) is { } effect)
             {
                 return !effect.IsRefusal;
             }

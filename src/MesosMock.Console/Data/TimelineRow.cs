@@ -28,7 +28,7 @@ internal sealed class TimelineRow(JournalEntry entry)
 
     public string KindWord => Output is null ? JournalTrail.WordOf(entry.Kind) : "output";
 
-    /// <summary>The text with ids, which files get.</summary>
+    /// <summary>The text that files get: with ids, and with the line of an action.</summary>
     public string Text => _text ??= CreateText(entry, _effect);
 
     /// <summary>The text with the labels of its tasks.</summary>
@@ -61,16 +61,14 @@ internal sealed class TimelineRow(JournalEntry entry)
     /// it.</summary>
     public bool TryAddEffect(in JournalEntry note)
     {
-        if (ActionNote.Read(entry, note) is not { } effect)
+        if (ActionSummary.Find(entry, note) is not { } effect)
         {
             return false;
         }
 
         var sign = effect.IsRefusal ? ThemeMarks.Failed : "✓";
         _effect = $" {sign} {effect.Text}";
-        var summary = note.Content as ActionSummary;
-        var hit = summary?.Facts.Tasks ?? [];
-        _hit = [.. hit.Take(EntriesMax).Select(task => task.Label)];
+        _hit = [.. effect.Facts.Tasks.Take(EntriesMax).Select(task => task.Label)];
         _answer = $"{sign} {effect.Text}";
         OnChange();
         return true;

@@ -25,8 +25,6 @@ internal enum TaskStage
 
 internal sealed class NextTaskStage(ClusterTask task) : Timer
 {
-    public override string Name => nameof(NextTaskStage);
-
     public override void Fire(Simulator simulator) => simulator.TaskLifecycle.Advance(task);
 }
 

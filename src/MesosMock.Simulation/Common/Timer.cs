@@ -27,7 +27,7 @@ internal abstract class Timer
     public virtual bool IsRegular => false;
 
     /// <summary>The timer's name in the journal.</summary>
-    public virtual string Name => GetType().Name;
+    public string Name => GetType().Name;
 
     public abstract void Fire(Simulator simulator);
 }

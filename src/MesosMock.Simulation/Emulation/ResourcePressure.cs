@@ -8,15 +8,10 @@ namespace MesosMock.Simulation.Emulation;
 /// </summary>
 internal sealed class ResourcePressure(Simulator simulator) : Timer
 {
-    public const string TimerName = "ResourceEmulation";
-
     private readonly Stack<BackgroundFramework> _competitors = new();
     private readonly ShortageEnd _shortageEnd = new();
     private long _competitorsStarted;
     private long _round;
-
-    /// <inheritdoc/>
-    public override string Name => TimerName;
 
     /// <summary>The active settings for background frameworks and lost resources.</summary>
     public ResourceEmulationOptions Options { get; private set; } = simulator.Options.Resources;

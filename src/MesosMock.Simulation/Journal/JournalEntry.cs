@@ -190,22 +190,6 @@ internal enum JournalKind
     Lint,
 }
 
-/// <summary>The result of an action, from the note that follows it in the journal.</summary>
-/// <param name="Text">What the action did, or why it was refused.</param>
-/// <param name="IsRefusal">Whether the action was refused.</param>
-internal readonly record struct ActionNote(string Text, bool IsRefusal)
-{
-    /// <summary>Reads an action's result from a note in the journal.</summary>
-    /// <param name="action">The entry of the action.</param>
-    /// <param name="note">A later entry.</param>
-    /// <returns>Null if the entry is not a note about this action.</returns>
-    public static ActionNote? Read(in JournalEntry action, in JournalEntry note)
-    {
-        var summary = ActionSummary.Find(action, note);
-        return summary is null ? null : new ActionNote(summary.Text, summary.IsRefusal);
-    }
-}
-
 /// <summary>Stores the journal.</summary>
 internal interface IJournal
 {

@@ -10,7 +10,7 @@ public sealed class HostNameTests
 {
     private const string State = "/mesosmock/v1/state";
     private const string Actions = "/mesosmock/v1/actions";
-    private const string Panic = """{"action":"heal"}""";
+    private const string Heal = """{"action":"heal"}""";
     private const string Subscribe =
         """{"type":"SUBSCRIBE","subscribe":{"framework_info":{"user":"u","name":"n"}}}""";
 
@@ -57,7 +57,7 @@ public sealed class HostNameTests
         await using var master = await OwnMaster.StartAsync(
             options => options with { ControlToken = "secret" });
 
-        var answer = await AskAsync(master.Port, "any:1", Actions, Panic, header);
+        var answer = await AskAsync(master.Port, "any:1", Actions, Heal, header);
 
         Assert.Equal(expected, answer.Status);
     }
@@ -73,7 +73,7 @@ public sealed class HostNameTests
             options => options with { ControlToken = "secret" });
 
         var answer = await AskAsync(
-            master.Port, "any:1", Actions, Panic, $"Origin: {origin}", header);
+            master.Port, "any:1", Actions, Heal, $"Origin: {origin}", header);
 
         Assert.Equal(expected, answer.Status);
     }

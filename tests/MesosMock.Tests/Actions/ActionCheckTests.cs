@@ -31,9 +31,9 @@ public sealed class ActionCheckTests
     private static long Collected(TestCluster cluster, string[] lines)
     {
         var before = GC.GetAllocatedBytesForCurrentThread();
-        var reply = cluster.Apply(new Command.Check(lines));
+        var refusals = cluster.Cluster.FindRefusals(lines);
         var bytes = GC.GetAllocatedBytesForCurrentThread() - before;
-        Assert.All(((ReplyContent.Checks)reply.Content!).Reasons, Assert.Null); // its answer
+        Assert.All(refusals, Assert.Null);
         return bytes;
     }
 }

@@ -171,6 +171,5 @@ public sealed class ForecastTests
             refuseSeconds: name is null && framework == _web ? 0 : 1000);
     }
 
-    private string? Forecast(string line) => Assert.Single(Assert.IsType<ReplyContent.Forecasts>(
-        _cluster.Apply(new Command.Foretell([line])).Content).Texts);
+    private string? Forecast(string line) => Assert.Single(_cluster.Cluster.Forecast([line]));
 }

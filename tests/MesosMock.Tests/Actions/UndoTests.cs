@@ -79,6 +79,6 @@ public sealed class UndoTests
     /// <summary>Runs an action line; returns its number.</summary>
     private long Do(string line) => Result(Act(line)).Sequence;
 
-    private string? WhyNot(string line) => Assert.Single(Assert.IsType<ReplyContent.Checks>(
-        _cluster.Apply(new Command.Check([line])).Content).Reasons);
+    private string? WhyNot(string line) =>
+        Assert.Single(_cluster.Cluster.FindRefusals([line]))?.Message;
 }

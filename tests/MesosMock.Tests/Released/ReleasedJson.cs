@@ -31,7 +31,7 @@ internal static class ReleasedJson
             JsonValueKind.Object => released.EnumerateObject()
                 .Where(part => part.Name != Example)
                 .Where(part => !Prose.Contains(part.Name)
-                    || part.Value.ValueKind == JsonValueKind.Object)
+                    || part.Value.ValueKind is JsonValueKind.Object or JsonValueKind.Array)
                 .SelectMany(part => today.TryGetProperty(part.Name, out var now)
                     ? FindLosses(part.Value, now, $"{place}/{part.Name}")
                     : [$"{place}/{part.Name} is missing"]),

@@ -80,8 +80,8 @@ public sealed class CommandLogTests
         [
             typeof(Command.Subscribe), typeof(Command.Scheduler), typeof(Command.Knock),
             typeof(Command.Operator), typeof(Command.StreamClosed), typeof(Command.Read),
-            typeof(Command.View), typeof(Command.ViewAgent), typeof(Command.Check),
-            typeof(Command.Foretell), typeof(Command.Observe), typeof(Command.PrepareView),
+            typeof(Command.View), typeof(Command.ViewAgent),
+            typeof(Command.Observe), typeof(Command.PrepareView),
             typeof(Command.Inherit), typeof(Command.AtDeposed), typeof(Command.ViewMaster),
         ]),
         .. typeof(Effect).GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)

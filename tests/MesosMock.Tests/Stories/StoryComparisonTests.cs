@@ -69,9 +69,9 @@ public sealed class StoryComparisonTests
             var told = inRun.Replace("_", "").Split(' ')
                 .Select(state => Enum.Parse<TaskState>(state, ignoreCase: true))
                 .Select(state => new ToldFailure("shop", 1, "web.1", state, IsService: true)
-            {
-                Agent = "S0",
-            });
+                {
+                    Agent = "S0",
+                });
             return StoryComparison.Compare(story, [.. told], hits: [], steps: []).Likeness;
         }
     }

@@ -151,7 +151,7 @@ internal sealed class CauseTracer(List<StoryDraft> stories)
             return FindByRatio(key => key.IsOfAgents);
         }
 
-        if (entry is { Kind: JournalKind.Timer, Type: ResourcePressure.TimerName })
+        if (entry is { Kind: JournalKind.Timer, Type: nameof(ResourcePressure) })
         {
             return FindByRatio(key => key.IsOfResources);
         }

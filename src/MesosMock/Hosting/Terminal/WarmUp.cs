@@ -67,8 +67,8 @@ internal sealed class WarmUp
         PassTime();
 
         string[] lines = ["tasks force task(web) DROPPED"];
-        _cluster.Apply(new Command.Check(lines));
-        _cluster.Apply(new Command.Foretell(lines));
+        _cluster.FindRefusals(lines);
+        _cluster.Forecast(lines);
         _cluster.Apply(new Command.Act(lines[0]));
         PassTime();
     }
