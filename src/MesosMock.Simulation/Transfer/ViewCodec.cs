@@ -82,22 +82,12 @@ internal abstract class ViewCodec
     /// one.</summary>
     public string? NameOrNull(string? value) => SharedOrNull(Shapes.Name, value);
 
-    public DurationDistribution Distribution(DurationDistribution? value) =>
-        DistributionOrNull(value) ?? DurationDistribution.Constant(TimeSpan.Zero);
-
-    public DurationDistribution? DistributionOrNull(DurationDistribution? value)
+    public DurationDistribution Distribution(DurationDistribution? value)
     {
+        var text = Text(IsWriting ? value?.ToString() : "");
         if (!IsReading)
         {
-            var written = IsWriting ? value?.ToString() : null;
-            TextOrNull(written);
-            return value;
-        }
-
-        var text = TextOrNull(value: null);
-        if (text is null)
-        {
-            return null;
+            return value!; // only a reader has no source
         }
 
         if (!DurationText.TryParse(text, out DurationDistribution? read, out var error))
@@ -105,7 +95,7 @@ internal abstract class ViewCodec
             throw new FormatException(error);
         }
 
-        return read;
+        return read!; // it was parsed
     }
 
     /// <summary>Serializes or deserializes a value that seldom changes, as JSON.</summary>
