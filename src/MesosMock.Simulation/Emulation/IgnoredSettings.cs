@@ -41,18 +41,13 @@ internal static class IgnoredSettings
     /// <param name="length">The parameter or setting with the partition's length.</param>
     public static ActionSentence OfUnnoticed(string detection, string length) =>
         $"the agent is back before the master notices, which takes {detection}; "
-        + $"raise {NameOf(length)}";
-
-    /// <summary>The user's next step is to change it, so a setting has its key, too.</summary>
-    private static string NameOf(string name) => SettingText.FindLabel(name) is { } label
-        ? $"\"{label}\" ({name})"
-        : $"\"{FieldText.LabelOf(name)}\"";
+        + $"raise \"{SettingText.FindLabel(length) ?? FieldText.LabelOf(length)}\"";
 
     private static ActionSentence DescribeIdle(string setting, string[] others)
     {
         var cause = others is []
             ? "while all ratios of agents are 0%"
-            : $"until you raise {string.Join(" or ", others.Select(NameOf))}";
+            : $"until you raise {string.Join(" or ", others.Select(FieldText.SubjectOf))}";
         return ActionSentence.OfField(setting, $" has no effect {cause}");
     }
 
