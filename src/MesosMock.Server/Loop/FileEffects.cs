@@ -29,7 +29,7 @@ internal sealed class FileEffects(
                         ? null
                         : "the journal is recorded already; record stop ends that";
                 default:
-                    return journal.TryEndRecord() ? null : "nothing is recorded";
+                    return journal.TryEndRecord() ? null : "no record start is active";
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -29,6 +29,18 @@ public sealed class OneWordingTests
         Assert.All(texts, text => Assert.Contains(sentence, text));
     }
 
+    [LinuxFact(Linux.Processes)]
+    [Trait(Tier.Name, Tier.Native)]
+    public async Task Ctl_adds_the_number_of_a_new_fault_as_the_console_does_for_a_typed_line()
+    {
+        await using var master = await OwnMaster.StartInRealTimeAsync();
+
+        var (_, output, _) = await MockCommand.RunAsync(
+            "ctl", "--url", $"http://127.0.0.1:{master.Port}", "fault", "add", "update.lost");
+
+        Assert.Contains("update.lost added: An update gets lost (fault 1)\n", output);
+    }
+
     [Fact]
     public async Task A_member_with_shown_repeats_its_plain_twin()
     {

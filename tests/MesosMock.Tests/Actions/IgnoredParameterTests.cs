@@ -40,6 +40,15 @@ public sealed class IgnoredParameterTests
         Assert.Contains($"; {key} has no effect ", _cluster.Act($"fault add {fault}"));
 
     [Theory]
+    [InlineData("--dry-run", "; this is a dry run")]
+    [InlineData("--armed=false", "; the fault is not armed yet")]
+    public void Adding_a_fault_says_if_it_will_not_act(string option, string remark)
+    {
+        Assert.DoesNotContain(remark, _cluster.Act("fault add kill.lost"));
+        Assert.Contains(remark, _cluster.Act($"fault add kill.lost {option}"));
+    }
+
+    [Theory]
     [InlineData("tasks stick all --timeout 20s then=running", "then=failed")]
     [InlineData("tasks stick all --for 20s parameters.for=never then=failed", "then")]
     [InlineData("tasks ignore-kill all then=never drop_first=2", "drop_first")]

@@ -54,7 +54,10 @@ public sealed class CapabilityKeyTests
         var refused = Press("tasks force task:b KILLING", cluster);
         Press("tasks force all KILLING", cluster);
 
-        Assert.Equal("Mesos would not send KILLING: old lacks TASK_KILLING_STATE", refused.Body);
+        Assert.Equal(
+            "Mesos would not send KILLING: old lacks TASK_KILLING_STATE; "
+                + "--follow-capabilities=false sends it all the same",
+            refused.Body);
         Assert.Equal(("KILLING", "RUNNING"), (LastStateOf(aware), LastStateOf(unaware)));
     }
 

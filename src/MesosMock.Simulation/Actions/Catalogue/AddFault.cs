@@ -145,6 +145,16 @@ internal sealed class AddFault : ClusterAction
     {
         var options = context.Simulator.Options;
         var fault = rule.Definition;
+        if (!rule.Options.IsArmed)
+        {
+            context.Remark("the fault is not armed yet");
+        }
+
+        if (rule.Options.DryRun)
+        {
+            context.Remark("this is a dry run, so the fault only notes where it would fire");
+        }
+
         if (options.Capacity == CapacityMode.Infinite && fault.NeedsFiniteCapacity is { } part)
         {
             context.Remark($"{part} {FiniteCapacity.Needed}");

@@ -143,7 +143,8 @@ internal sealed class TaskAction(ActionInfo info)
         if (state == TaskState.Killing && context.Arguments.Flag(FollowCapabilities)
             && StateCapabilities.Explain([task.Framework], state, isFollowed: true) is { } unsent)
         {
-            return unsent;
+            var hint = $"; --{FollowCapabilities}=false sends it all the same";
+            return new ActionSentence(unsent).WithHint(hint);
         }
 
         if (TaskReasons.ComesFromMaster(state, context.Arguments.Reason(Reason))

@@ -69,7 +69,8 @@ internal sealed record CtlPrinter(
 
     private int PrintAction(ControlResponse answer) => PrintWith(answer, root =>
     {
-        WriteLine($"{root.GetProperty("seq")}: {root.GetProperty("effect")}");
+        var rule = root.TryGetProperty("fault", out var number) ? $" (fault {number})" : "";
+        WriteLine($"{root.GetProperty("seq")}: {root.GetProperty("effect")}{rule}");
         if (root.TryGetProperty("warning", out var warning))
         {
             WriteLine($"warning: {warning}");
