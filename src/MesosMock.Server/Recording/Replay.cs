@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace MesosMock.Server.Recording;
 
 /// <summary>Replays a record file and compares the simulator's output with the recorded
@@ -105,11 +107,15 @@ internal static class Replay
 
     private static string Describe(Command command) => command switch
     {
-        Command.Act { Line: var line } => $"action \"{line}\"",
-        Command.Scheduler { Call.Type: { } type } => $"Scheduler {type}",
-        Command.Operator { Call.Type: { } type } => $"Operator {type}",
-        _ => command.GetType().Name,
+        Command.Act { Line: var line } => $"the action \"{line}\"",
+        Command.Subscribe => "a framework's SUBSCRIBE",
+        Command.Scheduler { Call.Type: { } type } => $"a framework's {WireNameOf(type)}",
+        Command.Operator { Call.Type: { } type } => $"an operator's {WireNameOf(type)}",
+        _ => $"the input {command.GetType().Name}",
     };
+
+    private static string WireNameOf<T>(T type)
+        where T : struct, Enum => JsonNamingPolicy.SnakeCaseUpper.ConvertName($"{type}");
 
     /// <summary>A journal for replays that keeps the first entries after the latest command. A
     /// replay needs a journal anyway, since replies to actions contain entry numbers.</summary>

@@ -53,7 +53,8 @@ internal static class ReplayCommand
     {
         if (result is { Difference: { } difference, IsOfOtherVersion: false })
         {
-            var entries = difference.Now.Select(entry => $"\n  now: {SafeText.Of(entry)}");
+            var entries = difference.Now.Select(
+                entry => $"\n  journal of the replay: {SafeText.Of(entry)}");
             return $":{difference.Line}: differs: {Describe(difference)}{string.Concat(entries)}";
         }
 
@@ -77,6 +78,7 @@ internal static class ReplayCommand
         if (result.Difference is { } first)
         {
             parts.Add($"line {first.Line} is the first that differs: {Describe(first)}");
+            parts.Add("that is no error, since versions may behave differently");
         }
         else if (!result.HasDigests)
         {
@@ -91,11 +93,13 @@ internal static class ReplayCommand
         return $": {string.Join("; ", parts)}";
     }
 
-    /// <summary>With equally many effects, the text reads "had 3 effects, now 3 others".</summary>
     private static string Describe(ReplayDifference difference)
     {
-        var others = difference.EffectsRecorded == difference.EffectsReplayed ? " others" : "";
-        return $"{SafeText.Of(difference.Command)} and the time after it had "
-            + $"{difference.EffectsRecorded} effects, now {difference.EffectsReplayed}{others}";
+        var (recorded, replayed) = (difference.EffectsRecorded, difference.EffectsReplayed);
+        var effects = recorded == 1 ? "1 effect" : $"{recorded} effects";
+        var start = $"{SafeText.Of(difference.Command)} was followed by {effects} in the record";
+        return recorded == replayed
+            ? $"{start}, and by as many now, but a peer receives something else"
+            : $"{start}, and by {replayed} now";
     }
 }

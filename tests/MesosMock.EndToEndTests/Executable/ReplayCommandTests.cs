@@ -45,7 +45,7 @@ public sealed partial class ReplayCommandTests
         Assert.Contains(lines, line => line.Contains("UPDATE_WEIGHTS"));
         Assert.Contains(lines, line => line.Contains("\"command\":\"Watch\""));
         Assert.Contains("\"end\":true", lines[^1]);
-        Assert.StartsWith($"{file.Path}:{accept + 1}: differs: Scheduler Accept", difference);
+        Assert.StartsWith($"{file.Path}:{accept + 1}: differs: a framework's ACCEPT", difference);
 
         lines[0] = lines[0].Replace(
             $"\"version\":\"{ProgramVersion.Text}\"", "\"version\":\"99.0.0\"");
