@@ -6,8 +6,9 @@ namespace MesosMock.Configuration.Keys;
 internal static partial class ConfigurationMigration
 {
     /// <summary>A line of <c>[keys]</c>, in which the pane <c>overview</c> is the board.</summary>
-    public static string MigrateKeyLine(string line) => OverviewPane().Replace(line, "board");
+    public static string MigrateKeyLine(string line) =>
+        OverviewPane().Replace(line, "${start}board");
 
-    [GeneratedRegex(@"(?<=^\s*(pane\s+)?)overview(?=\s*(/|$))", RegexOptions.IgnoreCase)]
+    [GeneratedRegex(@"\A(?<start>\s*(pane\s+)?)overview(?=\s*(/|$))", RegexOptions.IgnoreCase)]
     private static partial Regex OverviewPane();
 }
