@@ -38,7 +38,8 @@ public sealed class ResetTests
         // Only a number of replicas that is still stated gives way to another kind.
         var (_, restated) = await mock.Control.ActAsync("expect set kind=queue");
         var (_, cleared) = await mock.Control.ActAsync("break clear");
-        Assert.Equal("kind=queue, and so replicas=auto", restated.Text("effect"));
+        Assert.Equal(
+            "kind of framework: queue; number of services: not set", restated.Text("effect"));
         Assert.Equal("1 breakpoint removed", cleared.Text("effect"));
     }
 

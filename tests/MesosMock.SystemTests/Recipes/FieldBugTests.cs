@@ -44,7 +44,7 @@ public sealed class FieldBugTests
             twice.GradeAsync("task-failed", 1, "run for the same work"),
             twice.WaitAsync(1, "run for the same work"),
             rolling.ScenarioAsync(1, "run for the same work"),
-            (twice with { Edits = [] }).WaitAsync(0, "holds"));
+            (twice with { Edits = [] }).WaitAsync(0, "the condition is met"));
     }
 
     /// <summary>A check adds an agent before its verdict only if there is no room.</summary>

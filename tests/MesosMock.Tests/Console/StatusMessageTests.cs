@@ -88,7 +88,7 @@ public sealed class StatusMessageTests
 
         console.Press("r");
 
-        Assert.Matches(@"offer O\d+ has just ended", console.Screen());
+        Assert.Matches(@"there is no outstanding offer O\d+", console.Screen());
     }
 
     [Fact]

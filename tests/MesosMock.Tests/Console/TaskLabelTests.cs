@@ -82,12 +82,12 @@ public sealed class TaskLabelTests : IDisposable
     }
 
     [Fact]
-    public void The_status_line_names_the_task_and_the_answer_keeps_its_id()
+    public void The_status_line_names_the_task_and_the_targets_have_its_id()
     {
         Act($"tasks kill task:{Api}");
 
         Assert.Contains("✓ task api afe8 ", _console.Screen());
-        Assert.Contains($"task {Api} ", _console.Answers[^1].Reply.Body);
+        Assert.Equal(Api, IdOfTarget(_console.Answers[^1].Reply));
     }
 
     [Theory]
@@ -103,7 +103,7 @@ public sealed class TaskLabelTests : IDisposable
         Act(line);
 
         Assert.Contains(shown, _console.App.Context.Status.Current?.Text);
-        Assert.Contains($"task {Api} ", _console.Answers[^1].Reply.Body);
+        Assert.Contains(shown, _console.Answers[^1].Reply.Body);
     }
 
     [Theory]
@@ -118,7 +118,7 @@ public sealed class TaskLabelTests : IDisposable
         Act(line);
 
         Assert.Contains(shown, _console.App.Context.Status.Current?.Text);
-        Assert.Contains($"KILL {Api} ", _console.Answers[^1].Reply.Body);
+        Assert.Contains(shown, _console.Answers[^1].Reply.Body);
     }
 
     [Fact]
@@ -192,8 +192,11 @@ public sealed class TaskLabelTests : IDisposable
         Launch([(Twin, "api")]);
 
         Assert.Contains("api afe80000", _console.Press("1").Screen());
-        Assert.StartsWith($"task {Api} ", _console.Cluster.Act("tasks kill task(api afe8)"));
-        Assert.StartsWith($"task {Twin} ", _console.Cluster.Act("tasks kill task(api afe80000)"));
+        Assert.Equal(Api, Kill("task(api afe8)"));
+        Assert.Equal(Twin, Kill("task(api afe80000)"));
+
+        string Kill(string selector) =>
+            IdOfTarget(_console.Cluster.Apply(new Command.Act($"tasks kill {selector}")));
     }
 
     [SampledTheory(1)]
@@ -307,6 +310,9 @@ public sealed class TaskLabelTests : IDisposable
         Framework = "demo",
         Message = new TrafficMessage.OfScheduler(call),
     };
+
+    private static string IdOfTarget(CallReply reply) =>
+        Assert.Single(Assert.IsType<ReplyContent.Action>(reply.Content).Result.Touched).Id;
 
     private void Act(string line) => _console.Press(":").Type(line).Press("Enter");
 

@@ -30,7 +30,7 @@ public sealed class GradeCommandTests
     [InlineData("--config no.toml -- x", "no.toml: ")]
     [InlineData("--baseline no.toml -- x", "no.toml: ")]
     [InlineData("--baseline a.toml --write-baseline b.toml -- x", "name different files")]
-    [InlineData("--html a.html --json a.html -- x", "is also the file of --json-file")]
+    [InlineData("--html a.html --json-file a.html -- x", "is also the file of --json-file")]
     [InlineData("--write-baseline no/such.toml -- x", "the folder does not exist")]
     public async Task A_usage_error_makes_grade_exit_with_2(string line, string expected)
     {
