@@ -85,13 +85,14 @@ public sealed class ByHandTerminalTests
     [FactWith("tmux")]
     public async Task A_remote_console_at_a_control_port_names_the_masters_URL_for_frameworks()
     {
-        await using var master = await OwnMaster.StartInRealTimeAsync(
-            options => options with { ControlAddress = IPAddress.Loopback, ControlPort = 0 });
+        // A console needs a mock of its own commit, so both are the program under test.
+        await using var mock = await DrivenMock.StartAsync("");
+        Assert.NotEqual((int?)mock.Started["port"], mock.ControlUrl.Port);
         await using var remote = await TmuxScreen.OpenAsync();
 
-        await remote.EnterAsync($"{MockProgram.Path} console {master.ControlEndPoint}");
+        await remote.EnterAsync($"{MockProgram.Path} console {mock.ControlUrl.Authority}");
 
-        await remote.WaitForAsync($"http://127.0.0.1:{master.Port}/api/v1/scheduler");
+        await remote.WaitForAsync($"{mock.Started["url"]}/api/v1/scheduler");
     }
 
     [FactWith("tmux")]
