@@ -95,7 +95,8 @@ internal static class ReplayCommand
 
     private static string Describe(ReplayDifference difference)
     {
-        var (recorded, replayed) = (difference.EffectsRecorded, difference.EffectsReplayed);
+        var recorded = difference.EffectsRecorded;
+        var replayed = difference.EffectsReplayed;
         var effects = recorded == 1 ? "1 effect" : $"{recorded} effects";
         var start = $"{SafeText.Of(difference.Command)} was followed by {effects} in the record";
         return recorded == replayed
