@@ -37,7 +37,7 @@ public sealed class SteadyTests
         var (exitCode, output, errors) =
             await MockCommand.RunAsync("ctl", "--url", $"{cluster.Url}", "wait", "steady");
 
-        Assert.Equal(0, exitCode);
+        Assert.True(exitCode == 0, $"exit code {exitCode}: {errors}");
         Assert.Matches(@"^the condition is met at journal entry \d+\s*$", output);
         Assert.StartsWith("not verified: that it survives the end of the failure", errors);
     }
