@@ -1,3 +1,5 @@
+using MesosMock.Protocol;
+
 namespace MesosMock.Simulation.Configuration;
 
 /// <summary>What the user has stated about the framework under test: the table
@@ -67,6 +69,9 @@ internal sealed record FrameworkDesign
     /// <summary>Whether <c>timeout</c> is <c>never</c>.</summary>
     public bool HasNoTimeLimit { get; init; }
 
+    /// <summary>What is stated about single apps, with one entry for each.</summary>
+    public Repeated<AppStatement> Apps { get; init; }
+
     /// <summary>The values of <c>timeout</c>, in the form of <see cref="WithTimeout"/>.</summary>
     public static TextType<TimeSpan> TimeoutType => field ??= TextTypes
         .DurationBetween(TimeoutMin, TimeoutMax)
@@ -91,7 +96,34 @@ internal sealed record FrameworkDesign
     /// is configured.</summary>
     public bool NeedsLearning() => Healthy is null && Replicas is null;
 
+    /// <summary>All that is stated about an app: its own keys, else those for all apps.</summary>
+    public AppDesign Of(string app) => OfOnly(app).Over(new()
+    {
+        GangSize = GangSize,
+        ReplacesHealthyTasks = ReplacesHealthyTasks,
+        UnreachableWait = UnreachableWait,
+        RetriesJobs = RetriesJobs,
+        RepeatsJobs = RepeatsJobs,
+    });
+
+    /// <summary>Whether the table <c>apps</c> has the keys of a statement.</summary>
+    public bool Includes(AppStatement statement) =>
+        statement.Keys.Over(OfOnly(statement.App)) == OfOnly(statement.App);
+
+    /// <summary>The same with a further statement, whose keys replace earlier ones.</summary>
+    public FrameworkDesign With(AppStatement statement)
+    {
+        var merged = statement with { Keys = statement.Keys.Over(Find(statement.App)) };
+
+        return this with { Apps = [.. Apps.Where(one => one.App != statement.App), merged] };
+    }
+
     public bool SpeaksOfJobs() => RetriesJobs is not null || RepeatsJobs is not null;
+
+    private AppDesign OfOnly(string app) => Find(app).Over(Find(AppDesign.All));
+
+    private AppDesign Find(string app) =>
+        Apps.FirstOrDefault(one => one.App == app)?.Keys ?? AppDesign.None;
 }
 
 /// <summary>A framework's kind of workload, which decides what <c>steady</c> means.</summary>

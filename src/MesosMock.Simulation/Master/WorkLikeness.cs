@@ -17,6 +17,17 @@ internal static partial class WorkLikeness
 
     public static string AppOf(ClusterTask task) => AppOf(task.Info.Name);
 
+    /// <summary>An app's name for people and statements: <c>web</c> for the task <c>web-1</c>.
+    /// It has only characters that need no escape in a file or on a command line.</summary>
+    public static string TitleOf(string name)
+    {
+        var safe = AppOf(name).Select(
+            letter => char.IsLetterOrDigit(letter) || letter is '-' or '*' ? letter : '_');
+        var title = string.Concat(safe).Trim('*', '-', '_');
+
+        return title is "" ? AppDesign.All : title;
+    }
+
     /// <summary>The first word of a task's name: <c>web</c> for <c>web-blue</c> and <c>17.web</c>,
     /// and nothing for a UUID. It may also be a prefix that all apps have.</summary>
     public static string FirstWordOf(ClusterTask task) => string.Concat(AppOf(task)

@@ -21,6 +21,9 @@ internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt
     /// nothing.</summary>
     public Problem? Weakness { get; init; }
 
+    /// <summary>What the user can answer to decide an unclear verdict; null for nothing.</summary>
+    public Question? Question => Verdict == Verdict.Unclear ? Weakness?.Question : null;
+
     public bool HasRecovered => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
 }
 
@@ -83,6 +86,9 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>The weakness that the problem becomes if it lasts; null if it then fails the
     /// framework.</summary>
     public Problem? AtWorst { get; init; }
+
+    /// <summary>Null unless a statement decides whether the problem is a bug.</summary>
+    public Question? Question { get; init; }
 
     /// <summary>Whether its sentences begin with the framework's name, as there are several.
     /// </summary>

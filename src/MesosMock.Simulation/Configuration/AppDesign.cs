@@ -1,0 +1,152 @@
+namespace MesosMock.Simulation.Configuration;
+
+/// <summary>What the user has stated about one app, or about the jobs of one name: the table
+/// <c>[framework.apps.web]</c>. Null means that a key is not stated.</summary>
+internal sealed record AppDesign
+{
+    public const string Table = "apps";
+    public const string VersionsKey = "versions";
+    public const string KeepsUnhealthyTasksKey = "keeps_unhealthy_tasks";
+    public const string MaxAttemptsKey = "max_attempts";
+    public const string ConstantFlowKey = "constant_flow";
+
+    /// <summary>The name that stands for all apps.</summary>
+    public const string All = "*";
+
+    /// <summary>The value of <see cref="MaxAttempts"/> for <c>"any"</c>.</summary>
+    public const int AnyAttempts = int.MaxValue;
+
+    public static AppDesign None { get; } = new();
+
+    public AppReplicas? Replicas { get; init; }
+
+    public AppVersions? Versions { get; init; }
+
+    /// <summary>Whether the framework leaves a task running that fails its health check.</summary>
+    public bool? KeepsUnhealthyTasks { get; init; }
+
+    /// <inheritdoc cref="FrameworkDesign.GangSize"/>
+    public int? GangSize { get; init; }
+
+    /// <inheritdoc cref="FrameworkDesign.ReplacesHealthyTasks"/>
+    public bool? ReplacesHealthyTasks { get; init; }
+
+    /// <inheritdoc cref="FrameworkDesign.UnreachableWait"/>
+    public TimeSpan? UnreachableWait { get; init; }
+
+    /// <inheritdoc cref="FrameworkDesign.RetriesJobs"/>
+    public bool? RetriesJobs { get; init; }
+
+    /// <inheritdoc cref="FrameworkDesign.RepeatsJobs"/>
+    public bool? RepeatsJobs { get; init; }
+
+    /// <summary>After how many failed runs the framework gives a job up.</summary>
+    public int? MaxAttempts { get; init; }
+
+    /// <summary>Whether new jobs keep coming, as many and as often as before.</summary>
+    public bool? ConstantFlow { get; init; }
+
+    /// <summary>These keys, and those of another design where these are not stated.</summary>
+    public AppDesign Over(AppDesign other) => new()
+    {
+        Replicas = Replicas ?? other.Replicas,
+        Versions = Versions ?? other.Versions,
+        KeepsUnhealthyTasks = KeepsUnhealthyTasks ?? other.KeepsUnhealthyTasks,
+        GangSize = GangSize ?? other.GangSize,
+        ReplacesHealthyTasks = ReplacesHealthyTasks ?? other.ReplacesHealthyTasks,
+        UnreachableWait = UnreachableWait ?? other.UnreachableWait,
+        RetriesJobs = RetriesJobs ?? other.RetriesJobs,
+        RepeatsJobs = RepeatsJobs ?? other.RepeatsJobs,
+        MaxAttempts = MaxAttempts ?? other.MaxAttempts,
+        ConstantFlow = ConstantFlow ?? other.ConstantFlow,
+    };
+
+    /// <summary>The stated keys, each with its value in TOML.</summary>
+    public IEnumerable<(string Key, string Value)> List()
+    {
+        (string Key, string? Value)[] all =
+        [
+            (FrameworkDesign.ReplicasKey, Replicas?.Toml),
+            (VersionsKey, Versions is { } versions ? $"\"{TextTypes.WordOf(versions)}\"" : null),
+            (KeepsUnhealthyTasksKey, TomlOf(KeepsUnhealthyTasks)),
+            (FrameworkDesign.GangSizeKey, TomlOf(GangSize)),
+            (FrameworkDesign.ReplacesHealthyTasksKey, TomlOf(ReplacesHealthyTasks)),
+            (FrameworkDesign.UnreachableWaitKey, TomlOf(UnreachableWait)),
+            (FrameworkDesign.RetriesJobsKey, TomlOf(RetriesJobs)),
+            (FrameworkDesign.RepeatsJobsKey, TomlOf(RepeatsJobs)),
+            (MaxAttemptsKey, MaxAttempts == AnyAttempts ? "\"any\"" : TomlOf(MaxAttempts)),
+            (ConstantFlowKey, TomlOf(ConstantFlow)),
+        ];
+
+        foreach (var (key, value) in all)
+        {
+            if (value is not null)
+            {
+                yield return (key, value);
+            }
+        }
+    }
+
+    private static string? TomlOf(bool? flag) => flag switch
+    {
+        true => "true",
+        false => "false",
+        null => null,
+    };
+
+    private static string? TomlOf(int? count) => count is null ? null : $"{count}";
+
+    private static string? TomlOf(TimeSpan? span) =>
+        span is { } time ? $"\"{DurationText.Format(time)}\"" : null;
+}
+
+/// <summary>How many tasks an app keeps running.</summary>
+/// <param name="Count">The number; null unless it is fixed.</param>
+/// <param name="IsPerAgent">Whether the app has one task on each agent.</param>
+internal readonly record struct AppReplicas(int? Count, bool IsPerAgent = false)
+{
+    /// <summary>The framework scales the app as it likes.</summary>
+    public static AppReplicas Any => new(Count: null);
+
+    public static AppReplicas PerAgent => new(Count: null, IsPerAgent: true);
+
+    public string Toml => this switch
+    {
+        { Count: { } count } => $"{count}",
+        { IsPerAgent: true } => "\"per-agent\"",
+        _ => "\"any\"",
+    };
+}
+
+/// <summary>Whether the tasks of an app may get another name, image, command, environment or
+/// labels.</summary>
+internal enum AppVersions
+{
+    Fixed,
+
+    /// <summary>The app may be upgraded, and all its tasks must then get the new version.</summary>
+    Rolling,
+
+    /// <summary>Its tasks may differ for any time.</summary>
+    Mixed,
+}
+
+/// <summary>Keys about one app.</summary>
+/// <param name="App">The app's name without what marks an instance: <c>web</c> for
+/// <c>web-1</c>.</param>
+/// <param name="Keys">What is stated.</param>
+internal sealed record AppStatement(string App, AppDesign Keys)
+{
+    /// <summary>Its lines for the table <c>[framework]</c>, such as
+    /// <c>apps.web.replicas = 3</c>.</summary>
+    public IEnumerable<string> Lines =>
+        Keys.List().Select(key => $"{AppDesign.Table}.{TomlKey}.{key.Key} = {key.Value}");
+
+    /// <summary>The line of a statement that has one key.</summary>
+    public string Line => Lines.First();
+
+    private string TomlKey =>
+        App.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_')
+            ? App
+            : $"\"{App}\"";
+}
