@@ -207,7 +207,8 @@ public sealed class ExpectationActions
     internal ExpectationActions(ControlClient control) => _control = control;
 
     /// <summary>Changes one value at once, also for running tasks.</summary>
-    /// <param name="key"><c>run_for</c>, or a key of the table <c>[framework]</c>.</param>
+    /// <param name="key"><c>run_for</c>, or a key of the table <c>[framework]</c>, such as
+    /// <c>apps.web.replicas</c>.</param>
     /// <param name="value">As in a configuration file, such as <c>10s</c>.</param>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>
     public Task<ActionReport> SetAsync(

@@ -120,6 +120,18 @@ public sealed record MockStory
 
     /// <summary>An action line to try if this action has no effect; null for none.</summary>
     public string? SuggestedAction { get; init; }
+
+    /// <summary>What the mock asks, such as <c>Does it run one on each agent?</c>; null unless the
+    /// verdict is unclear, and an answer decides it.</summary>
+    public string? Question { get; init; }
+
+    /// <summary>The line for <c>[framework]</c> that answers yes, and makes the story a pass; null
+    /// without a question.</summary>
+    public string? IfYes { get; init; }
+
+    /// <summary>The line that answers no, and makes the story a fail; null without a question.
+    /// </summary>
+    public string? IfNo { get; init; }
 }
 
 /// <summary>One event that followed an action, as a line of the action's story.</summary>

@@ -104,6 +104,12 @@ internal sealed class ConfigurationReport(
             return "is unknown; a file cannot name a command, so give --probe CMD";
         }
 
+        var ofApp = new AppKey("NAME", unknown.Key).Path;
+        if (unknown.Section == FrameworkDesign.Table && ExpectationKey.Find(ofApp) is not null)
+        {
+            return $"lacks the name of an app; write {ofApp}";
+        }
+
         var rowsOutsideArrays = _rows.FindAll(row => !row.Section.Contains('['));
         var sameKey = rowsOutsideArrays.Find(row => row.Key == unknown.Key);
         if (sameKey is null)
@@ -171,6 +177,9 @@ internal sealed record ConfigurationRow(string Section, string Key, string Value
 
     /// <summary>The configuration key's full path: its section and name, joined by a dot.</summary>
     public string Path => Section.Length == 0 ? Key : $"{Section}.{Key}";
+
+    /// <summary>Whether the key is in <c>[framework]</c>, or in the table of an app.</summary>
+    public bool IsOfDesign => Section.Split('.')[0] == FrameworkDesign.Table;
 }
 
 /// <summary>Writes the effective configuration with the origin of each value.</summary>
@@ -210,7 +219,7 @@ internal static class ConfigurationExplanation
         var bracket = section.IndexOf('[', StringComparison.Ordinal);
         if (bracket < 0)
         {
-            return $"[{section}]";
+            return $"[{TomlText.FormatKey(section.Split('.'))}]";
         }
 
         // Drop the index from a header such as fault[0].parameters, since TOML assigns the table to

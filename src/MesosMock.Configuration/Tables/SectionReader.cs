@@ -62,6 +62,23 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
         return Read(key, fallback, type);
     }
 
+    /// <summary>Reads a key that the effective configuration lists only if it has a value.
+    /// </summary>
+    public T? ReadOptional<T>(string key, T? fallback, OptionType<T?> type)
+        where T : struct
+    {
+        var value = Read(key, fallback, type);
+        if (value is null)
+        {
+            report.Remove(PathOf(key));
+        }
+
+        return value;
+    }
+
+    /// <summary>Leaves keys unread whose problem is already reported.</summary>
+    public void Skip(IEnumerable<string> keys) => _knownKeys.AddRange(keys);
+
     /// <summary>Whether a flag overrides a key, which may be of another table.</summary>
     public bool HasFlag(string path) => report.FindFlag(path) is not null;
 
@@ -70,10 +87,12 @@ internal sealed class SectionReader(ConfigurationReport report, string section, 
     public string FolderOf(string key) => FlagOf(key) is null ? report.Folder : "";
 
     /// <summary>Opens a subtable, which has no keys if it is not in the file.</summary>
-    public SectionReader Section(string key)
+    /// <param name="key">The subtable's key.</param>
+    /// <param name="allowed">Its description in messages; null for its header.</param>
+    public SectionReader Section(string key, string? allowed = null)
     {
         _knownKeys.Add(key);
-        return Open(PathOf(key), Table(key, $"a table [{PathOf(key)}]"));
+        return Open(PathOf(key), Table(key, allowed ?? $"a table [{PathOf(key)}]"));
     }
 
     public IReadOnlyList<SectionReader> Sections(string key)

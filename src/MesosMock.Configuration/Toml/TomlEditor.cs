@@ -75,6 +75,30 @@ internal static partial class TomlEditor
         return TomlDocument.Read(spans.Reverse().Aggregate(document.Text, RemoveUpToComment));
     }
 
+    /// <summary>Sets a key of a table that no path names, as in an array.</summary>
+    public static string SetIn(string text, TomlTable table, string key, string valueText) =>
+        table.Find(key) is { } present
+            ? Replace(text, present.Value, valueText)
+            : Insert(text, table.Insertion, [key], valueText);
+
+    /// <summary>Adds lines above a header and its comment, or at the end of the text.</summary>
+    public static string InsertBefore(string text, int offset, string line, string newline)
+    {
+        if (offset == text.Length)
+        {
+            var separator = text.Length == 0 || text.EndsWith('\n') ? "" : newline;
+            return $"{text}{separator}{line}{newline}";
+        }
+
+        var start = StartOfLine(text, offset);
+        while (start > 0 && IsComment(text, StartOfPreviousLine(text, start)))
+        {
+            start = StartOfPreviousLine(text, start);
+        }
+
+        return text.Insert(start, line + newline + newline);
+    }
+
     public static string NewlineOf(string text) =>
         text.Contains("\r\n", StringComparison.Ordinal) ? "\r\n" : "\n";
 
@@ -211,24 +235,6 @@ internal static partial class TomlEditor
             TomlInsertionForm.FirstInBraces => text.Insert(insertion.Offset, $" {line} "),
             _ => text.Insert(insertion.Offset, $", {line}"),
         };
-    }
-
-    /// <summary>Adds the first root key above the first header and its comment.</summary>
-    private static string InsertBefore(string text, int offset, string line, string newline)
-    {
-        if (offset == text.Length)
-        {
-            var separator = text.Length == 0 || text.EndsWith('\n') ? "" : newline;
-            return $"{text}{separator}{line}{newline}";
-        }
-
-        var start = StartOfLine(text, offset);
-        while (start > 0 && IsComment(text, StartOfPreviousLine(text, start)))
-        {
-            start = StartOfPreviousLine(text, start);
-        }
-
-        return text.Insert(start, line + newline + newline);
     }
 
     private static bool IsComment(string text, int lineStart)

@@ -276,7 +276,7 @@ internal sealed class CheckSession(ConsoleContext context)
             : newest is { Outcome: StoryOutcome.Failed } or { ShownVerdict: Verdict.Weak };
         var hasCrashed = view.Scheduler is { State: SchedulerState.Exited, ExitCode: not 0 }
             && newest is not { HasAllowedExit: true };
-        if (hasFailed || hasCrashed)
+        if (hasFailed || hasCrashed || AnswerKeys.FindNewest(context) is not null)
         {
             return SchedulerKeys.HintAfterFailure(context);
         }

@@ -25,6 +25,7 @@ internal sealed class ConsoleApp
         {
             pane.FindKey = name => Context.KeyOf(name, BindingsOf(pane));
             pane.MayAct = () => !Context.IsReadOnly;
+            pane.IsBesideQuestion = () => AnswerKeys.FindNewest(Context) is not null;
             pane.HasFocus = () => Pane == pane;
             pane.FindOwnKey = () => Context.Hints.FindPaneKey(pane.Number);
         }

@@ -25,6 +25,9 @@ internal abstract class Pane(char number, string title)
     /// <summary>Tells whether the console may act, so that a pane may offer an action.</summary>
     public Func<bool> MayAct { get; set; } = () => true;
 
+    /// <summary>Tells whether the newest story waits for an answer, which needs a key.</summary>
+    public Func<bool> IsBesideQuestion { get; set; } = () => false;
+
     /// <summary>Tells whether the keys go to this pane.</summary>
     public Func<bool> HasFocus { get; set; } = () => true;
 

@@ -9,6 +9,9 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 {
     private const int VisitsMax = 50;
 
+    // A verdict with a question takes up to two rows, and each answer one.
+    private const int QuestionRows = 4;
+
     private readonly List<(Pane Pane, string? Filter)> _visits = [];
     private readonly ListPane _offers = panes.OfType<ListPane>().First(one => one.IsOnFirstScreen);
 
@@ -130,6 +133,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         var summaryRows = view switch
         {
             null or { StoriesByLastAction.Count: 0 } => 0,
+            { StoriesByLastAction: [.., { Judgement.Question: not null }] } => QuestionRows,
             { Scheduler: null } when StoryChoice.FindToReplay(view) is null => 1,
             _ => 2,
         };

@@ -195,7 +195,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             or { Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed };
         var mayReplay = last is { Outcome: StoryOutcome.Failed } or { IsDisturbed: true };
         var isHintDue = isOver || mayReplay || urgent is not null;
-        var reservesLastLine = hint is not null && isHintDue && size.Height > 3;
+        var asks = AnswerKeys.FindNewest(Context) is not null;
+        var reservesLastLine = hint is not null && isHintDue && !asks && size.Height > 3;
         var height = reservesLastLine ? size.Height - 1 : size.Height;
 
         AddStories(lines, view, size with { Height = height });
@@ -252,7 +253,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     /// <returns>The newest story if its suggestion is the panel's hint; else null. The hints about
     /// a problem of the framework come first.</returns>
     private ActionStory? FindSuggesting() => Context.View?.Stories is [.., var story]
-        && story is { Suggestion: not null, Verdict: not Verdict.Weak }
+        && story is { Suggestion: not null, Judgement: not { IsRemarkable: true } }
         && story.Sequence == Context.View.StoriesByLastAction[^1].Sequence
         && !Context.IsReadOnly
         && !ExpectationKeys.OffersLimitsOff(Context) // that offer has the same key
@@ -267,7 +268,9 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             return [suggestion];
         }
 
-        var lines = Summarize(entry, height).Append(Context.Checks.Suggest());
+        var answers = WriteAnswers(height - 1);
+        var lines = Summarize(entry, height - answers.Count).Concat<ToneText?>(answers)
+            .Append(Context.Checks.Suggest());
         return [.. lines.OfType<ToneText>().Take(height)];
     }
 
@@ -276,7 +279,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private static bool IsEndOfWork(ClusterView view) => view.StoriesByLastAction switch
     {
         [.., { HasAllowedExit: true, Judgement.HasRecovered: true }] => true,
-        [.., { Judgement.Weakness.Kind: ProblemKind.JobGivenUp }] => view.Frameworks.Count == 0,
+        [.., { Judgement.Difference.Kind: ProblemKind.JobGivenUp }] => view.Frameworks.Count == 0,
         [.., { Judgement: { HasRecovered: true } or { Problem.Damage: Damage.Twice } }] =>
             view.Scheduler?.ExitCode == 0,
         _ => false,
@@ -358,11 +361,12 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)
     {
         var state = _fitter.Fit(StateOf(run, view), size.Height);
+        state.AddRange(WriteAnswers(size.Height - state.Count));
         var nextCheck = size.Height > state.Count ? Context.Checks.Suggest() : null;
         var height = nextCheck is null ? size.Height : size.Height - 1;
         var room = height - state.Count;
         var story = CheckStory.Of(run, view.Stories);
-        ToneText[] lines = story is null ? [] : [.. WriteBriefly(story, view.Now, room)];
+        ToneText[] lines = story is null ? [] : [.. WriteSteps(story, view.Now, room).Take(room)];
         var warnings = Warnings.Fit(view, size with { Height = room - lines.Length });
         List<ToneText> all = [.. warnings, .. lines, .. state];
         if (nextCheck is not null)
@@ -390,11 +394,22 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return new(CheckState.Playing, text, left);
     }
 
-    private IEnumerable<ToneText> WriteBriefly(ActionStory story, Instant now, int height)
+    /// <summary>A story's head, and the steps that fit below it.</summary>
+    private IEnumerable<ToneText> WriteSteps(ActionStory story, Instant now, int height)
     {
-        var steps = StoryText.Choose(story, height - HeadLines).Select(_fitter.Fit);
+        var chosen = StoryText.Choose(story, height - HeadLines);
         var head = _fitter.Fit(StoryText.HeadOf(story, now));
-        return steps.Prepend(head).Take(height);
+        if (chosen.LeftOut > 0)
+        {
+            var key = app.KeyOf(GlobalKeys.Stories);
+            var more = $"; press {key} for {Counts.Of(chosen.LeftOut, "more line")}";
+            var cut = (_fitter with { Width = _fitter.Width - more.Length }).Cut(head);
+            head = new TextLine().Add(cut).Add(Tone.Dim, more).Finish();
+        }
+
+        var steps = chosen.Steps.Select(
+            one => _fitter.Fit(StoryText.BesideVerdict(one.Step, story), one.FollowsGap));
+        return steps.Prepend(head);
     }
 
     private List<ToneText> Summarize(StoryEntry entry, int height)
@@ -413,14 +428,14 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private IEnumerable<ToneText> WriteStory(
         ActionStory story, Instant now, Size room, bool isNewest)
     {
-        var footer = _fitter.Fit(VerdictOf(story), room.Height - HeadLines);
-
-        // One step stays. The demo's failures are known to be bugs.
-        var hasRoom = room.Height - HeadLines - footer.Count > 1;
-        if (hasRoom && Context.Sources.Demo is not { IsFramework: true }
-            && ExpectationKeys.FindGuessedKey(story) is { } key)
+        // A question and its answers matter more than the head.
+        var answers = isNewest ? WriteAnswers(room.Height - 1) : [];
+        var verdictRows = room.Height - Math.Max(HeadLines, answers.Count);
+        var footer = _fitter.Fit(VerdictOf(story), verdictRows);
+        footer.AddRange(answers);
+        if (answers is not [] && footer.Count == room.Height)
         {
-            footer.Add(ToneText.Of(Tone.Dim, $"    {JudgementText.IfIntended(key)}"));
+            return footer;
         }
 
         if (isNewest && ShowSuggestion() is { } suggestion)
@@ -428,9 +443,25 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             footer.AddRange(suggestion.Wrap(room.Width, wrap));
         }
 
-        var steps = StoryText.Choose(story, room.Height - HeadLines - footer.Count)
-            .Select(step => StoryText.BesideVerdict(step, story));
-        return [_fitter.Fit(StoryText.HeadOf(story, now)), .. steps.Select(_fitter.Fit), .. footer];
+        return [.. WriteSteps(story, now, room.Height - footer.Count), .. footer];
+    }
+
+    /// <summary>The answers to the newest story's question; with too few rows, only their keys.
+    /// </summary>
+    private List<ToneText> WriteAnswers(int height)
+    {
+        if (height < 1 || AnswerKeys.FindNewest(Context) is not { } question)
+        {
+            return [];
+        }
+
+        var both = AnswerKeys.Describe(question, Context);
+        if (both.Length <= height)
+        {
+            return [.. both.Select(_fitter.Cut)];
+        }
+
+        return AnswerKeys.Suggest(Context) is { } keys ? [keys] : [];
     }
 
     /// <summary>Writes the newest story's suggestion, and records that it was shown.</summary>

@@ -53,7 +53,8 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
 
     private IEnumerable<ToneText> WriteStory(CheckRun run, ClusterView view, int height) =>
         height > 0 && CheckStory.Of(run, view.Stories) is { } story
-            ? StoryText.Choose(story, height).Select(fitter.Fit).Take(height)
+            ? StoryText.Choose(story, height).Steps
+                .Select(one => fitter.Fit(one.Step, one.FollowsGap))
             : [];
 
     /// <summary>The test panel's footer: the test's state and the key hints. They share one line
@@ -74,6 +75,11 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
         var lines = run is { IsOver: true, Steps.Count: > 0 }
             ? fitter.Fit(CheckText.VerdictOf(run), height)
             : [.. StepLines.Cut(Wrap(fitter.Fit(CheckText.LineOf(run))), height)];
+        if (AnswerKeys.FindNewest(context) is { } question)
+        {
+            lines.AddRange(AnswerKeys.Describe(question, context).Select(fitter.Cut));
+        }
+
         if (lines.Count + 1 < size.Height && hint is not null)
         {
             lines.Add(hint);

@@ -24,11 +24,13 @@ internal sealed class VerdictList
     /// <summary>The failures that must stay in sight, the oldest first.</summary>
     public IReadOnlyList<StoryEntry> Unopened => [.. All.Where(IsUnopened)];
 
-    /// <summary>The failed and weak entries that no export has, the oldest first.</summary>
+    /// <summary>The entries that have failed, are weak or ask, and that no export has, the oldest
+    /// first.</summary>
     public IReadOnlyList<StoryEntry> Unexported =>
     [
-        .. All.Where(entry => entry.State is CheckState.Fail or CheckState.Weak
-            && entry.Story is not null && !IsExported(entry)),
+        .. All.Where(entry => entry.Story is not null && !IsExported(entry))
+            .Where(entry => entry.State is CheckState.Fail or CheckState.Weak
+                || AnswerKeys.FindIn(entry) is not null),
     ];
 
     /// <summary>Whether an export has the newest entry.</summary>

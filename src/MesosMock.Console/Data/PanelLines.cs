@@ -61,7 +61,7 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
         var frameworks =
             view.Frameworks.Concat(view.UnrecoveredFrameworks).Concat(view.CompletedFrameworks);
         var problems = view.Stories.Reverse()
-            .Select(story => story.Judgement?.Problem ?? story.Judgement?.Weakness)
+            .Select(story => story.Judgement?.Problem ?? story.Judgement?.Difference)
             .OfType<Simulation.Judging.Problem>();
         var tasks = frameworks.SelectMany(one => one.Tasks.Concat(one.CompletedTasks));
         return this with
@@ -90,8 +90,9 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
         return new TextLine().Add(fitted).CutTo(Width - 1).Add('…').Finish();
     }
 
-    public ToneText Fit(StoryStep step) =>
-        step.Kind == StoryStepKind.Output ? StoryText.LineOf(step) : Fit(StoryText.LineOf(step));
+    public ToneText Fit(StoryStep step, bool followsGap) => step.Kind == StoryStepKind.Output
+        ? StoryText.LineOf(step)
+        : Fit(StoryText.LineOf(step, followsGap));
 
     /// <summary>A verdict in as few rows as it needs. It is cut only if the rows run out.</summary>
     public List<ToneText> Fit(VerdictLine verdict, int rowsMax)

@@ -11,7 +11,11 @@ internal static class StoryText
         .Add(Tone.Title, story.Title)
         .Add(Tone.Dim, $"  {SpanText.Rough(now - story.Time)} ago").Finish();
 
-    public static ToneText LineOf(StoryStep step)
+    public static ToneText LineOf(StoryStep step) => LineOf(step, followsGap: false);
+
+    /// <summary>A mark in the margin stands for the steps that are left out before this one.
+    /// </summary>
+    public static ToneText LineOf(StoryStep step, bool followsGap)
     {
         if (step.Kind == StoryStepKind.Output)
         {
@@ -23,11 +27,12 @@ internal static class StoryText
             return ToneText.Of(Tone.Dim, $"    {step.Text}");
         }
 
-        var time = $"{SpanText.Offset(step.After),8}";
+        var offset = SpanText.Offset(step.After);
+        var time = followsGap ? $"…{offset,7}" : $"{offset,8}";
         var link = step.IsCaused ? " → " : " · ";
         var tone = step.Kind switch
         {
-            StoryStepKind.Did => Tone.Accent,
+            StoryStepKind.Did or StoryStepKind.Evidence => Tone.Accent,
             StoryStepKind.Recovered => Tone.Running,
             StoryStepKind.Finding => Tone.Failed,
             _ => Tone.Text,
@@ -61,13 +66,15 @@ internal static class StoryText
         var overlaps = StoryOverlaps.Describe(story, view) is { } others
             ? $"; overlaps with {others}"
             : "";
-        var text = story.End + overlaps;
+
+        // The answers to a question have lines of their own.
+        var text = (story.Judgement?.Question is null ? story.End : story.Summary) + overlaps;
         return text == story.Summary ? null : ToneText.Of(Tone.Dim, $"    {text}");
     }
 
     /// <summary>Chooses the story steps that fit on the screen: the cause, a crashed framework's
-    /// last words, and then the most important and the newest.</summary>
-    public static IEnumerable<StoryStep> Choose(ActionStory story, int count)
+    /// last words, the evidence, and then the most important and the newest.</summary>
+    public static ShortStory Choose(ActionStory story, int count)
     {
         var newestFirst = story.Steps.Where(step => !step.IsDetail).Index().Reverse().ToList();
 
@@ -83,9 +90,13 @@ internal static class StoryText
             step => step.Item is { Kind: StoryStepKind.Told, IsCaused: true, IsMinor: false });
         var firstCount = story.VerdictSoFar is null && count > 1 ? 1 : 0;
         var cause = lastWords is [] ? told.TakeLast(firstCount) : told.Take(1);
-        var others = newestFirst.OrderBy(step => step.Item.IsMinor);
-        var chosen = lastWords.Union(cause).Union(others).Take(count);
-        return chosen.OrderBy(step => step.Index).Select(step => step.Item);
+        var evidence = newestFirst.Where(step => step.Item.Kind == StoryStepKind.Evidence).Take(1);
+        var others = newestFirst.OrderBy(step => RankOf(step.Item, story));
+        var chosen = lastWords.Union(evidence).Union(cause).Union(others).Take(count).ToList();
+        var places = chosen.Select(step => step.Index).ToHashSet();
+        var steps = chosen.OrderBy(step => step.Index).Select(
+            step => (step.Item, FollowsGap: step.Index > 0 && !places.Contains(step.Index - 1)));
+        return new([.. steps], LeftOut: newestFirst.Count - chosen.Count);
     }
 
     /// <summary>A finding whose message is the verdict's reason keeps only its rule.</summary>
@@ -93,4 +104,23 @@ internal static class StoryText
         step.Finding is { } finding && finding.Message == story.Summary
             ? step with { Text = finding.Title }
             : step;
+
+    /// <summary>A lower rank stays longer. Amid a ratio's failures, only the newest steps matter.
+    /// </summary>
+    private static int RankOf(StoryStep step, ActionStory story) => step switch
+    {
+        { IsMinor: true } => 5,
+        { Kind: StoryStepKind.Evidence or StoryStepKind.Finding or StoryStepKind.Output } => 0,
+        { Kind: StoryStepKind.Told, IsCaused: false } => 4,
+        _ when story.VerdictSoFar is not null => 2,
+        { IsKill: true } or { Kind: StoryStepKind.Cluster } => 1,
+        { Kind: StoryStepKind.Did } => 2,
+        _ => 3,
+    };
 }
+
+/// <summary>The steps of a story that fit on the screen.</summary>
+/// <param name="Steps">Each step, and whether the one before it is left out.</param>
+/// <param name="LeftOut">How many steps do not fit.</param>
+internal sealed record ShortStory(
+    IReadOnlyList<(StoryStep Step, bool FollowsGap)> Steps, int LeftOut);

@@ -9,7 +9,7 @@ namespace MesosMock.Scenarios.Exploring;
 internal sealed record ExploreResult(
     FrameworkFacts Facts, int Sequences, IReadOnlyList<ExploreFinding> Findings)
 {
-    /// <summary>How many of the sequences were unclear, or did not apply.</summary>
+    /// <summary>How many of the sequences could not be judged, or did not apply.</summary>
     public int Undecided { get; init; }
 
     /// <summary>How many failing fault sequences did not fail again when rerun.</summary>
@@ -27,12 +27,13 @@ internal sealed record ExploreResult(
                 return ExitCodes.NotReachable;
             }
 
-            if (Findings.Count > 0)
+            if (Findings.Any(finding => !finding.Result.IsAsked))
             {
                 return ExitCodes.Refused;
             }
 
-            return Sequences == Undecided || Unconfirmed > 0 ? ExitCodes.Broken : ExitCodes.Good;
+            var isUnclear = Findings.Count > 0 || Sequences == Undecided || Unconfirmed > 0;
+            return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
         }
     }
 
@@ -123,9 +124,12 @@ internal sealed record ExploreFinding(
         }
     }
 
+    /// <summary>The predicate of a sentence about a run that shows the finding.</summary>
+    public string Outcome => Result.IsAsked ? "showed a difference" : "failed";
+
     private string Repetition => Runs == 0
         ? "The run was interrupted before the file was tried."
-        : $"The file failed in {Failures} of {Runs} runs.";
+        : $"The file {Outcome} in {Failures} of {Runs} runs.";
 
     public IEnumerable<string> Explain() =>
     [
@@ -133,7 +137,8 @@ internal sealed record ExploreFinding(
         .. Wrap($"{Result.Word.ToUpperInvariant(),-9}", $"{Sequence}: {Result.Sentence}"),
         .. Sequence.Faults.Where(fault => fault.StopsProcess).SelectMany(ExplainStop),
         .. GradeText.Evidence(Result),
-        .. Wrap(Indent, $"{Counts.Of(Sequences, "sequence")} failed like this. {Repetition} "
+        .. Result.QuestionLines.SelectMany(line => Wrap(Indent, line)),
+        .. Wrap(Indent, $"{Counts.Of(Sequences, "sequence")} {Outcome} like this. {Repetition} "
             + $"The framework's output is in {Result.Check.Id}.log."),
     ];
 

@@ -166,7 +166,7 @@ internal sealed class Explorer(
         }
 
         NoteReached(sequence, result);
-        if (result.Verdict != Verdict.Fail)
+        if (result.Verdict != Verdict.Fail && !result.IsAsked)
         {
             return;
         }
@@ -178,7 +178,8 @@ internal sealed class Explorer(
             // Record the finding before shrinking it, so that it is not lost if this program exits.
             var finding = FindingOf(number, sequence, result);
             Keep(finding);
-            listener.OnNote($"{id} ({sequence}) failed, and is being shrunk: {result.Sentence}");
+            listener.OnNote(
+                $"{id} ({sequence}) {finding.Outcome}, and is being shrunk: {result.Sentence}");
             await ShrinkAndConfirmAsync(finding, player);
         }
     }
@@ -202,7 +203,9 @@ internal sealed class Explorer(
         }
 
         var runs = await Task.WhenAll(repeats);
-        finding = finding with { Runs = runs.Length, Failures = runs.Count(run => run.HasFailure) };
+        var failures = runs.Count(
+            run => first.IsAsked ? run.Judgement.IsRemarkable : run.HasFailure);
+        finding = finding with { Runs = runs.Length, Failures = failures };
         Keep(finding);
         if (finding.Failures == 0)
         {
@@ -211,7 +214,9 @@ internal sealed class Explorer(
             Drop(finding);
             _failures.TryRemove(first.Symptom, out _);
             Interlocked.Increment(ref _unconfirmed);
-            listener.OnNote($"{first.Check.Id} did not fail again in {runs.Length} runs");
+            listener.OnNote(first.IsAsked
+                ? $"{first.Check.Id} showed no difference in {runs.Length} runs"
+                : $"{first.Check.Id} did not fail again in {runs.Length} runs");
         }
 
         // Each rerun gets its own id, since the id names the framework's log file.

@@ -34,8 +34,8 @@ internal sealed class AgentsByTasks
         LinkByAgent(onAgents.Where(action => !action.FailsGroup && !action.Parsed.EndsTasks));
     }
 
-    public static bool HasHarm(ActionStory story) =>
-        FindProblem(story) is not null || story.Verdict is Verdict.Fail or Verdict.Weak;
+    public static bool HasHarm(ActionStory story) => FindProblem(story) is not null
+        || story.Judgement is { IsRemarkable: true };
 
     /// <summary>Whether an action's story is failed or weak. Of the many failures of a ratio or a
     /// fault, the last one counts, and those whose work the verdict misses.</summary>
@@ -144,7 +144,7 @@ internal sealed class AgentsByTasks
         tasks.OrderByDescending(task => RateBlame(task, story)).First();
 
     private static Problem? FindProblem(ActionStory? story) =>
-        story?.Judgement?.Problem ?? story?.Judgement?.Weakness;
+        story?.Judgement?.Problem ?? story?.Judgement?.Difference;
 
     private static bool IsNamed(TaskIdentity task, ActionStory? story) =>
         FindProblem(story) is { Tasks: var named }

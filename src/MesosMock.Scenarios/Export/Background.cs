@@ -66,7 +66,7 @@ internal sealed class Background(ActionStory story, ClusterView view)
 
     private bool IsBlamed(StoryHit hit)
     {
-        var named = (story.Judgement?.Problem ?? story.Judgement?.Weakness)?.Tasks ?? [];
+        var named = (story.Judgement?.Problem ?? story.Judgement?.Difference)?.Tasks ?? [];
         return hit.IsOpen
             || hit.Facts.Tasks.Any(task => named.Contains(task.Id) || named.Contains(task.Name));
     }

@@ -48,7 +48,9 @@ internal static class ChangedKeys
         foreach (var row in changed)
         {
             var path = row.Path;
-            var needsSecrets = hasSecrets && path.Contains("authenticat", StringComparison.Ordinal);
+            var needsSecrets = hasSecrets
+                && !row.IsOfDesign
+                && path.Contains("authenticat", StringComparison.Ordinal);
             var needsFiles = hasTlsFiles && path.StartsWith(Tls, StringComparison.Ordinal);
             var value = IsPrivate(path) || needsSecrets || needsFiles ? Withheld : row.Value;
             keys.Add(KeyValuePair.Create(path, value));

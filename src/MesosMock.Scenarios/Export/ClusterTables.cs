@@ -6,6 +6,8 @@ internal static class ClusterTables
 {
     public const string Root = "cluster";
 
+    private const string DesignPrefix = $"{FrameworkDesign.Table}.";
+
     public static IEnumerable<string> LinesOf(ClusterView view) => LinesOf(view, view.Options);
 
     public static IEnumerable<string> LinesOf(ClusterView view, ClusterOptions options)
@@ -55,16 +57,20 @@ internal static class ClusterTables
         foreach (var table in root.Concat(nested))
         {
             var prefix = table.Key;
-            var isDesign = prefix == $"{FrameworkDesign.Table}.";
-            var name = (isDesign ? prefix : $"{Root}.{prefix}").TrimEnd('.');
-            var entries = table.Select(key => (key.Key[prefix.Length..], (string?)key.Value));
+            var name = (prefix == DesignPrefix ? prefix : $"{Root}.{prefix}").TrimEnd('.');
+            var entries = table.Select(key =>
+                (TomlText.FormatKey(key.Key[prefix.Length..].Split('.')), (string?)key.Value));
             lines.AddRange(Table($"[{name}]", entries));
         }
 
         return lines;
 
         // A key's prefix runs up to and including its last dot; it is empty without a dot.
-        static string PrefixOf(string path) => path[..(path.LastIndexOf('.') + 1)];
+        // The keys of apps stay in [framework], as the stories spell them.
+        static string PrefixOf(string path) =>
+            path.StartsWith(DesignPrefix, StringComparison.Ordinal)
+                ? DesignPrefix
+                : path[..(path.LastIndexOf('.') + 1)];
     }
 
     private static IEnumerable<string> DescribeLeftOut(List<string> keys, ClusterOptions options)

@@ -28,7 +28,7 @@ internal sealed class IdleActions
         || (action.Facts.ChangesNothing && _amidProblems.Contains(action.Entry.Sequence));
 
     private static bool IsOnlySlow(ActionStory story) =>
-        story is { Verdict: Verdict.Weak, Judgement.Weakness: null, Findings: [] };
+        story is { Verdict: Verdict.Weak, Judgement.Difference: null, Findings: [] };
 
     private static long[] ActionsOf(ActionStory story) =>
         story.Repair is { } repair ? [story.Sequence, repair.Sequence] : [story.Sequence];

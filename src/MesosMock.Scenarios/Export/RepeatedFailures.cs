@@ -205,7 +205,10 @@ internal sealed class RepeatedFailures
         }
 
         var design = _start.Expectation.ToDesign();
-        if (OnlyAwaitsFault && design.NeedsLearning() && AwaitedFault is { Replicas: > 0 } hit)
+
+        // A count of all tasks would answer a story's question, or contradict the user's answer.
+        var mayCount = design.NeedsLearning() && !design.CountsAnApp() && !_start.HasNewNumber;
+        if (OnlyAwaitsFault && mayCount && AwaitedFault is { Replicas: > 0 } hit)
         {
             design = design with { Replicas = hit.Replicas };
         }

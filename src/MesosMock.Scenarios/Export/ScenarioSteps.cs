@@ -137,7 +137,6 @@ internal sealed class ScenarioSteps(
             var usual = hasStatedLimit ? null : StartWithin;
             if (condition == Steady && start is { HasNewNumber: true, Work.Running: var count })
             {
-                yield return Comment("To fail another number of tasks, set [framework] replicas.");
                 yield return Table(
                     ("wait", $"{CountOf("RUNNING")} >= {count}"),
                     ("within", SlowStartLimit ?? StartWithin));

@@ -243,7 +243,8 @@ internal static class ScenarioWriter
             document = document.WithValue(path.Split('.'), value);
         }
 
-        return document.Text;
+        var rulesPath = $"{ClusterTables.Root}.{ExpectationToml.RulesKey}";
+        return ExpectationToml.WithRules(changes, document, rulesPath).Text;
     }
 
     /// <summary>Puts the comment that says how to run a scenario before its text.</summary>

@@ -156,7 +156,7 @@ internal sealed class SeenBugs
             .. _findings.Select(finding =>
                 $"lint {Severities.NameOf(finding.Severity)} {finding.Rule}"),
             .. _written.Select(DescribeProblem).OfType<string>(),
-            .. _written.Select(DescribeWeakness).OfType<string>(),
+            .. _written.Select(DescribeDifference).OfType<string>(),
             .. _written.Select(step => step.Story?.Lapse?.Text).OfType<string>(),
         ];
         if (_frameworkLeftAt is not null)
@@ -256,8 +256,8 @@ internal sealed class SeenBugs
         return step.Story?.CauseAtStop ?? problem?.Text;
     }
 
-    private static string? DescribeWeakness(WrittenStep step) =>
-        step.Story?.CauseAtStop ?? step.Story?.Judgement?.Weakness?.Text;
+    private static string? DescribeDifference(WrittenStep step) =>
+        step.Story?.CauseAtStop ?? step.Story?.Judgement?.Difference?.Text;
 
     private LastingProblem? FindLasting(WrittenStep step)
     {

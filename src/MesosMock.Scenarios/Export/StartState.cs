@@ -36,8 +36,8 @@ internal sealed class StartState
     /// <summary>Whether the framework had all its services.</summary>
     public bool IsComplete { get; private set; }
 
-    /// <summary>Whether an app's number of tasks has changed, perhaps by design. A stated number
-    /// would turn that weak verdict into a failure, so the scenario learns it.</summary>
+    /// <summary>Whether an app's number of tasks may change by design. A count of all tasks would
+    /// answer a story's question, or contradict the answer, so the scenario learns it.</summary>
     public bool HasNewNumber { get; private set; }
 
     /// <summary>Whether the scenario may wait for a steady framework before its first failure. Jobs
@@ -81,7 +81,8 @@ internal sealed class StartState
         var fresh = services;
         foreach (var story in _view.Stories.Where(one => one.Sequence < later?.Sequence).Reverse())
         {
-            if (story is { Judgement.Weakness: { Kind: ProblemKind.AppGrown } grown, Work: { } had }
+            if (story is { Judgement.Difference: { } grown, Work: { } had }
+                && grown.Kind == ProblemKind.AppGrown
                 && had.Services + grown.Found - grown.Expected == fresh)
             {
                 fresh = had.Services;
@@ -91,8 +92,10 @@ internal sealed class StartState
         return services - fresh;
     }
 
-    private static bool IsOfNewNumber(ActionStory story) =>
-        story.Judgement is { Weakness.IsOfNumber: true } or { Problem.AtWorst.IsOfNumber: true };
+    private static bool IsOfNewNumber(ActionStory story) => story.Judgement
+        is { Question: not null }
+        or { Difference.IsOfNumber: true }
+        or { Problem.AtWorst.IsOfNumber: true };
 
     private void ReadWork(List<ActionStory> stories, ActionStory main, SeenWork work)
     {
@@ -102,7 +105,7 @@ internal sealed class StartState
         var settled = works[..place].Where(earlier => !earlier.MayGrow).Append(work).ToList();
         var later = works[place..];
         var running = settled.Min(seen => seen.Running);
-        HasNewNumber = stories.Exists(IsOfNewNumber);
+        HasNewNumber = _view.Options.Design.CountsAnApp() || stories.Exists(IsOfNewNumber);
         var isSame = HasNewNumber
             ? !settled[0].MayGrow
             : settled.Concat(later).All(seen => !seen.MayGrow && seen.Services == work.Services);

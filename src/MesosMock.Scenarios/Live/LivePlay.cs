@@ -180,13 +180,14 @@ internal sealed class LivePlay(
         {
             var result = await bed.PlayAsync(WithoutHealAll(), facts, isSteady: true);
             var weighed = Weigh(result, before, await FindUserActionsAsync());
-            if (weighed.Verdict is Verdict.Fail or Verdict.Weak)
+            if (weighed.Judgement.IsRemarkable)
             {
                 var failed = ScenarioOf(file, weighed, before);
                 toKeep = failed with
                 {
                     LastEntry = Server.Journal.Last,
-                    IsAboutWeakness = weighed.Verdict == Verdict.Weak,
+                    IsAboutWeakness =
+                        weighed is { Verdict: Verdict.Weak } or { Played.Verdict: Verdict.Weak },
                 };
             }
 

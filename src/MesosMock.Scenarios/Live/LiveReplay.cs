@@ -173,7 +173,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     /// <returns>Empty unless the linter alone has made the result failed or weak.</returns>
     private static string[] FindBrokenRules(ScenarioResult result)
     {
-        var rules = result.Steps.Where(step => step.Verdict is Verdict.Fail or Verdict.Weak)
+        var rules = result.Steps.Where(step => step.Judgement.IsRemarkable)
             .Select(step => step.BrokenRule)
             .ToList();
         return rules.Contains(null) ? [] : [.. rules.OfType<string>()];
@@ -223,12 +223,14 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
     private static PlayOutcome ConcludeAttempt(ScenarioResult result)
     {
         var outcome = new PlayOutcome(result.Scenario.Name, result.Judgement, Explain(result));
-        return result.Steps.FirstOrDefault(step => step.Verdict == result.Verdict) switch
+        return result.DecidingStep switch
         {
             // The sentence is short, and may get advice that must stay in sight.
             { Problem.Kind: ProblemKind.NoTask } => outcome,
             { Verdict: Verdict.Unclear, Doubt: { } doubt } =>
                 outcome with { OwnSummary = JudgementText.ReasonOf(doubt) },
+            { Judgement: { IsAsked: true, Difference: { } difference } } =>
+                outcome with { OwnSummary = JudgementText.Ask(difference) },
             { Verdict: Verdict.Fail, Problem: { } problem } =>
                 outcome with { OwnSummary = JudgementText.Still(problem) },
             { Verdict: Verdict.Pass } when result.Framework.JobReasons is [_, ..] reasons =>
@@ -247,14 +249,13 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
     private static string Explain(ScenarioResult result)
     {
-        var verdict = result.Verdict;
-        if (verdict == Verdict.Pass)
+        if (result.Verdict == Verdict.Pass)
         {
             return JudgementText.Join(result.Scenario.Name, result.Framework.JobReasons)
                 + JudgementText.NotVerified(result.Unverified);
         }
 
-        var step = result.Steps.FirstOrDefault(one => one.Verdict == verdict);
+        var step = result.DecidingStep;
         if (step is null || result.Miss is not null)
         {
             return result.AbortReason ?? "";

@@ -27,6 +27,22 @@ internal static class JsonParts
         json.WriteStrings("again_notes", command.Notes);
     }
 
+    /// <summary>Writes what an unclear verdict asks; nothing for any other verdict.</summary>
+    public static void WriteQuestion(this Utf8JsonWriter json, Judgement judgement)
+    {
+        if (judgement is { IsAsked: true, Difference: { } difference })
+        {
+            json.WriteString("difference", difference.Text);
+        }
+
+        if (judgement.Question is { } question)
+        {
+            json.WriteString("question", question.Text);
+            json.WriteString("if_yes", question.Yes.Line);
+            json.WriteString("if_no", question.No.Line);
+        }
+    }
+
     public static void WriteSeconds(this Utf8JsonWriter json, string name, double seconds) =>
         json.WriteNumber(name, Math.Round(seconds, 3));
 

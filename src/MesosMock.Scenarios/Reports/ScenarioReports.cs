@@ -30,6 +30,7 @@ internal sealed class ScenarioReports(
         json.WriteNumber("seed", result.Scenario.Server.Cluster.Seed);
         json.Write(commandFor(result.Scenario));
         json.WriteString("verdict", ScenarioResult.WordOf(result.Verdict));
+        json.WriteQuestion(result.Judgement);
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
         json.WriteString("trouble", result.AbortReason);
         json.WriteStrings("unverified", result.Unverified);
@@ -54,6 +55,7 @@ internal sealed class ScenarioReports(
             json.WriteStrings("details", step.Details);
             json.WriteStrings("unverified", step.Unverified);
             json.Write(step.Evidence);
+            json.WriteQuestion(step.Judgement);
         });
         json.Write(result.Framework.Jobs);
         json.Write(result.Findings);
@@ -67,7 +69,7 @@ internal sealed class ScenarioReports(
         json.WriteObjects("attempts", misses.Index(), attempt =>
         {
             json.WriteNumber("attempt", attempt.Index + 1);
-            json.WriteBoolean("counted", attempt.Item is null && result.Verdict != Verdict.Unclear);
+            json.WriteBoolean("counted", attempt.Item is null && !result.IsBroken);
             json.WriteString("difference", attempt.Item);
         });
     }
@@ -114,7 +116,7 @@ internal sealed class ScenarioReports(
             var name = $"step {step.Step.Number}: {step.Step.Text}";
             yield return new(className, name, step.Duration, outcome)
             {
-                Type = ScenarioResult.WordOf(step.Verdict),
+                Type = step.Word,
                 Message = step.Verdict == Verdict.Skipped ? "the scenario ended before" : Why(step),
                 Lines = step.Verdict > Verdict.Pass
                     ? [.. TextReport.Explain(result, step), .. commands]
@@ -122,7 +124,8 @@ internal sealed class ScenarioReports(
             };
         }
 
-        var hasErrorCase = result.Steps.Any(step => step.Verdict == Verdict.Unclear);
+        var hasErrorCase = result.Steps.Any(
+            step => step.Judgement is { Verdict: Verdict.Unclear, IsAsked: false });
         if (!hasErrorCase && result.AbortReason is { } reason)
         {
             var output = TerminalLines.OutputOf(result.Framework.ExitCode, result.Output);
@@ -164,21 +167,20 @@ internal sealed class ScenarioReports(
 
     private static string NoteOf(StepResult step)
     {
-        var outcome = string.Join("; ", [ScenarioResult.WordOf(step.Verdict), .. step.Details]);
+        var outcome = string.Join("; ", [step.Word, .. step.Details]);
         return $"{step.Step.Number}. {step.Text}: {outcome}";
     }
 
     private HtmlSection SectionOf(ScenarioResult result)
     {
-        var notPassed = result.Steps.Where(step => step.Verdict > Verdict.Pass).ToList();
-        var deciding = notPassed.Find(step => step.Verdict == result.Verdict);
-        var worst = deciding ?? notPassed.FirstOrDefault();
+        var worst = result.DecidingStep is { Verdict: > Verdict.Pass } deciding
+            ? deciding
+            : result.Steps.FirstOrDefault(step => step.Verdict > Verdict.Pass);
         var sentence = worst is null
             ? result.AbortReason ?? "all steps passed"
             : $"step {worst.Step.Number}: {Why(worst)}";
         var expects = DescribeExpectation(result) is { } text ? $"; the mock {text}" : "";
-        return new(
-            result.Scenario.Name, result.Verdict, ScenarioResult.WordOf(result.Verdict), sentence)
+        return new(result.Scenario.Name, result.Verdict, result.Word, sentence)
         {
             Description =
                 $"{result.Scenario.File}, seed {result.Scenario.Server.Cluster.Seed}{expects}",

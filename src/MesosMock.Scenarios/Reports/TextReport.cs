@@ -10,7 +10,7 @@ internal static class TextReport
 
     /// <summary>The progress line printed as soon as a scenario step has a verdict.</summary>
     public static IEnumerable<string> Progress(StepResult step) => Wrap(
-        $"  {ScenarioResult.WordOf(step.Verdict),-6} {Watch.Text(step.Duration),8}  ",
+        $"  {step.Word,-7}{Watch.Text(step.Duration),8}  ",
         $"{step.Step.Number}. {step.Text}");
 
     /// <summary>The line between a run that does not count and the next attempt.</summary>
@@ -73,9 +73,9 @@ internal static class TextReport
         }
 
         var counts = results
-            .CountBy(result => result.Verdict)
-            .OrderBy(count => count.Key)
-            .Select(count => $"{count.Value} {ScenarioResult.WordOf(count.Key)}")
+            .CountBy(result => (result.Verdict, result.Word))
+            .OrderBy(count => (count.Key.Verdict, count.Key.Word))
+            .Select(count => $"{count.Value} {count.Key.Word}")
             .ToList();
         var unverified = results.Count(result =>
             result is { Verdict: Verdict.Pass or Verdict.Weak, Unverified.Count: > 0 });
@@ -91,7 +91,7 @@ internal static class TextReport
     /// <summary>Why a step did not pass, with its evidence.</summary>
     public static IEnumerable<string> Explain(ScenarioResult result, StepResult step)
     {
-        var word = ScenarioResult.WordOf(step.Verdict).ToUpperInvariant();
+        var word = step.Word.ToUpperInvariant();
         var place = $"{result.Scenario.File}:{step.Step.Line}: step {step.Step.Number}";
         List<string> lines = [.. Wrap($"{word,-9}", $"{place}: {step.Text}")];
         if (step.Because is { } because)
@@ -113,13 +113,17 @@ internal static class TextReport
     /// <summary>The verdict, with its cause or what was learned of the framework.</summary>
     private static string DescribeVerdict(ScenarioResult result)
     {
-        var word = ScenarioResult.WordOf(result.Verdict);
-        var text = $"{result.Scenario.Name}: {word} after {Watch.Text(result.Duration)}";
+        var text = $"{result.Scenario.Name}: {result.Word} after {Watch.Text(result.Duration)}";
         var framework = result.Framework;
         var failed = result.Steps.FirstOrDefault(step => step.Verdict == Verdict.Fail);
         if (failed is not null)
         {
             return $"{text}; {failed.Reason ?? failed.Text}";
+        }
+
+        if (result.Judgement is { IsAsked: true, Difference: { } difference })
+        {
+            return $"{text}; {difference.Text}";
         }
 
         var weak = result.Steps.FirstOrDefault(step => step.Verdict == Verdict.Weak);

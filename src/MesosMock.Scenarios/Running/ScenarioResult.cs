@@ -77,7 +77,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     /// <inheritdoc cref="Attempts.DescribeEnd"/>
     public string? AttemptText =>
-        Scenario.Attempts.DescribeEnd(Miss, isUnclear: Verdict == Verdict.Unclear);
+        Scenario.Attempts.DescribeEnd(Miss, isUnclear: IsBroken);
 
     public Judgement Judgement => StepVerdict.WithUnverified(
         StepVerdict.OfScenario(Steps, isAborted: AbortReason is not null), Match.Unverified);
@@ -87,11 +87,27 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified => Judgement.Unverified;
 
+    /// <summary>Whether the scenario could not be carried out, and so has shown nothing.</summary>
+    public bool IsBroken => Judgement is { Verdict: Verdict.Unclear, IsAsked: false };
+
+    /// <summary>The verdict for people.</summary>
+    public string Word => WordOf(Judgement);
+
+    /// <summary>The first step with the scenario's verdict; null for none.</summary>
+    public StepResult? DecidingStep
+    {
+        get
+        {
+            var rank = StepVerdict.RankOf(Judgement);
+            return Steps.FirstOrDefault(step => StepVerdict.RankOf(step.Judgement) == rank);
+        }
+    }
+
     public bool HasFailure => Steps.Any(step => step.Verdict == Verdict.Fail);
 
     /// <summary>Whether a lack of work may be why the scenario has not passed.</summary>
     public bool MayNeedWork => Framework.LacksWork
-        && Verdict is Verdict.Fail or Verdict.Unclear or Verdict.NotApplicable
+        && !Judgement.HasRecovered
         && !Steps.Any(step => step is { Step.Verb: Verb.Never, Verdict: Verdict.Fail });
 
     /// <summary>The same result, which no further attempt follows.</summary>
@@ -154,6 +170,11 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
 
     public static bool NoneApplies(IReadOnlyList<ScenarioResult> results) =>
         results.All(result => result.Verdict == Verdict.NotApplicable);
+
+    /// <summary>A verdict for people. Format 1 of the JSON report has only one word for both kinds
+    /// of an unclear verdict.</summary>
+    public static string WordOf(Judgement judgement) =>
+        judgement.IsAsked ? CheckResult.Unclear : WordOf(judgement.Verdict);
 
     public static string WordOf(Verdict verdict) => verdict switch
     {
@@ -270,6 +291,9 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
 {
     public Verdict Verdict => Judgement.Verdict;
 
+    /// <inheritdoc cref="ScenarioResult.Word"/>
+    public string Word => ScenarioResult.WordOf(Judgement);
+
     /// <summary>Real time from the end of the step's pause to its verdict.</summary>
     public TimeSpan Duration { get; init; }
 
@@ -287,9 +311,15 @@ internal sealed record StepResult(Step Step, string Text, Judgement Judgement)
     public string? BrokenRule { get; init; }
 
     /// <summary>Why the step did not pass, in a sentence; null if only its details tell.</summary>
-    public string? Reason => (Problem ?? Judgement.Weakness)?.Text ?? Because ?? Violation;
+    public string? Reason => Judgement switch
+    {
+        { Problem: { } problem } => problem.Text,
+        { Difference: { } difference } => JudgementText.OfDifference(difference),
+        _ => Because ?? Violation,
+    };
 
-    public bool HasEndedScenario => Verdict is Verdict.Unclear or Verdict.NotApplicable;
+    public bool HasEndedScenario =>
+        Judgement is { Verdict: Verdict.Unclear or Verdict.NotApplicable, IsAsked: false };
 
     /// <summary>Whether the step is optional and could not be run.</summary>
     public bool IsLeftOut { get; init; }

@@ -188,7 +188,7 @@ internal sealed class ScenarioRun(
         Results.Record(ResultOf(step, judgement, StepBegan) with
         {
             Facts = [.. Notes.Facts],
-            Missing = FindMostFailed(judgement.Problem ?? judgement.Weakness),
+            Missing = FindMostFailed(judgement.Problem ?? judgement.Difference),
             Watched = watch?.Watched ?? TimeSpan.Zero,
             EntryCount = watch?.EntryCount,
             BrokenRule = watch?.BrokenRule,
@@ -196,7 +196,7 @@ internal sealed class ScenarioRun(
             Details = [.. details, .. Notes.Texts],
             Evidence = judgement.Verdict == Verdict.Pass ? [] : Results.EvidenceSince(since),
         });
-        if (judgement.Verdict is Verdict.Unclear or Verdict.NotApplicable)
+        if (judgement is { Verdict: Verdict.Unclear or Verdict.NotApplicable, IsAsked: false })
         {
             End();
         }

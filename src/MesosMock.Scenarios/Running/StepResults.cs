@@ -12,11 +12,12 @@ internal sealed class StepResults(
         result = WithStall(result);
         host.Report(result);
         var earlier = _results.GetValueOrDefault(result.Step.Number);
-        if (earlier is null || Verdicts.RankOf(result.Verdict) > Verdicts.RankOf(earlier.Verdict))
+        if (earlier is null
+            || StepVerdict.RankOf(result.Judgement) > StepVerdict.RankOf(earlier.Judgement))
         {
             _results[result.Step.Number] = result;
         }
-        else if (result.Verdict == earlier.Verdict
+        else if (StepVerdict.RankOf(result.Judgement) == StepVerdict.RankOf(earlier.Judgement)
             && result.Unverified.Except(earlier.Unverified).Any())
         {
             string[] unverified = [.. earlier.Unverified.Union(result.Unverified)];

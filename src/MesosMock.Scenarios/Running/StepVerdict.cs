@@ -41,17 +41,33 @@ internal static class StepVerdict
     /// verdict on its recovery stands, since that excludes the stalled time.</summary>
     public static Weighed AfterStall(Judgement judgement, Circumstances stall)
     {
-        var isBad = judgement.Verdict is Verdict.Weak or Verdict.Fail;
         var isOfRecovery = judgement.Problem is { Kind: not ProblemKind.Removed };
-        return isBad && !isOfRecovery ? Verdicts.Weigh(judgement, stall) : new(judgement);
+        return judgement.IsRemarkable && !isOfRecovery
+            ? Verdicts.Weigh(judgement, stall)
+            : new(judgement);
     }
 
-    /// <summary>The worst verdict of the steps. An abort makes it at least unclear.</summary>
+    /// <summary>Ranks a step's verdict; a worse one has a higher rank. A question is a result, so
+    /// a step that does not apply cannot hide it.</summary>
+    public static int RankOf(Judgement judgement) => judgement switch
+    {
+        { Verdict: Verdict.Fail } => Verdicts.RankOf(Verdict.Fail) + 1,
+        { IsAsked: true } => Verdicts.RankOf(Verdict.Fail),
+        _ => Verdicts.RankOf(judgement.Verdict),
+    };
+
+    /// <summary>The worst verdict of the steps. An abort makes it at least unclear. It only asks if
+    /// all steps could be carried out.</summary>
     public static Judgement OfScenario(IReadOnlyList<StepResult> steps, bool isAborted)
     {
         var least = isAborted ? Verdict.Unclear : Verdict.Pass;
-        return new(Verdicts.Worst(steps.Select(step => step.Verdict).Append(least)))
+        var judgements = steps.Select(step => step.Judgement).Append(new(least)).ToList();
+        var verdict = judgements.OrderBy(RankOf).Last().Verdict;
+        var isBroken = judgements.Exists(one => one.Verdict == Verdict.Unclear && !one.IsAsked);
+        var asked = judgements.Where(one => one.IsAsked && !isBroken);
+        return new(verdict)
         {
+            Differences = Verdicts.Merge([.. asked.SelectMany(one => one.Differences)]),
             Unverified = [.. steps.SelectMany(step => step.Unverified).Distinct()],
         };
     }

@@ -65,14 +65,14 @@ internal static class StoryComparison
     private static StoryMatch? FindExcess(
         Scenario story, IReadOnlyList<StepHit> hits, IReadOnlyList<StepResult> steps)
     {
-        var worst = Verdicts.Worst(steps.Select(step => step.Verdict).Append(Verdict.Pass));
-        if (worst is not (Verdict.Fail or Verdict.Weak))
+        var worst = StepVerdict.OfScenario(steps, isAborted: false);
+        if (!worst.IsRemarkable)
         {
             return null;
         }
 
         // A step that has failed for another reason makes the run final.
-        var deciding = steps.Where(step => step.Verdict == worst).ToList();
+        var deciding = steps.Where(step => step.Verdict == worst.Verdict).ToList();
         var work = deciding.MinBy(step => step.Missing?.Failures ?? 0)?.Missing;
         if (FindMostLosses(story) is { } inStory && work?.Failures > inStory)
         {
@@ -81,7 +81,7 @@ internal static class StoryComparison
             return new(Likeness.TooMuch, difference);
         }
 
-        var earlier = steps.TakeWhile(step => step.Verdict != worst).ToList();
+        var earlier = steps.TakeWhile(step => step.Verdict != worst.Verdict).ToList();
         var before = hits.Where(hit => earlier.Exists(step => step.Step == hit.Step)).ToList();
 
         // A step on agents without "together" may have hit fewer tasks than in the story, so the
@@ -104,7 +104,7 @@ internal static class StoryComparison
     /// missing, the framework has not even replaced as many as the story had lost.</summary>
     private static bool MayExplain(List<StepHit> hits, Judgement judgement)
     {
-        var problem = judgement.Problem ?? judgement.Weakness;
+        var problem = judgement.Problem ?? judgement.Difference;
         if (problem is not { Damage: Damage.Lost })
         {
             return problem is { IsExit: true };

@@ -54,7 +54,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
 
     public IEnumerable<Simulation.Master.Offer> Offers => Record?.Offers.AsEnumerable() ?? [];
 
-    public KnownWork? KnownWork => _judge?.Steady?.Known;
+    public KnownWork? KnownWork => _judge?.Steady?.Baseline.Known;
 
     /// <summary>Why the framework was not steady at the last poll; null if it was.</summary>
     public Problem? Problem => _judge?.Problem;
@@ -74,7 +74,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
                 return Job.IsByNumber(usual);
             }
 
-            return _judge?.Steady is { IsByNumber: true };
+            return _judge?.Steady is { Services.IsByNumber: true };
         }
     }
 
@@ -258,7 +258,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         var isFirstFailure = line != Step.Work && !IsDisturbed && !Assumptions.KnowsEndOfFailure;
         if (isFirstFailure && IsLearning)
         {
-            _judge?.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
+            _judge?.AssumeBaseline(learnsWork: true);
         }
 
         if (line == Step.Work || Step.IsStop(line))
@@ -384,7 +384,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     }
 
     /// <summary>The facts currently known about the framework.</summary>
-    public SeenFramework Describe() => new(Info, Replicas, _judge?.Steady?.Naming)
+    public SeenFramework Describe() => new(Info, Replicas, _judge?.Steady?.Baseline.Naming)
     {
         Expectation = _judge?.Expectation,
         Problem = Problem,

@@ -42,7 +42,7 @@ internal sealed class WaitSteps(ScenarioRun run)
         }
 
         run.AwaitedUpTo = run.Journal.Last;
-        var hasHeld = watch.Verdict is Verdict.Pass or Verdict.Weak;
+        var hasHeld = watch.Verdict is Verdict.Pass or Verdict.Weak || watch.Judgement.IsAsked;
         _hasSeenEntries |= hasHeld && step.Verb == Verb.Expect && watch.HasSeenEntries;
         if (isClosing && hasHeld && !IsCheck)
         {
@@ -52,7 +52,8 @@ internal sealed class WaitSteps(ScenarioRun run)
 
         // A "do" step whose "when" condition holds gets its verdict later, after its lines.
         var continuesWithLines = step.Verb == Verb.Do && watch.Verdict == Verdict.Pass;
-        if (step.IsOptional && watch.Verdict is not (Verdict.Pass or Verdict.Fail))
+        if (step.IsOptional && watch.Verdict is not (Verdict.Pass or Verdict.Fail)
+            && !watch.Judgement.IsAsked)
         {
             var expression = run.Variables.Fill(step.Expression ?? "");
             run.Notes.AddFailure($"it did not wait any longer for {expression}");

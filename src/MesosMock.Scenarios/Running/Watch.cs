@@ -178,6 +178,14 @@ internal sealed class Watch(
             return false;
         }
 
+        if (decision is { Judgement.Doubt: null, LintError: null }
+            && FindOpenDifferences(run.Subject) is [_, ..] differences)
+        {
+            var asked = Verdicts.WithDifferences(new(Verdict.Pass), differences);
+            ConcludeMet(decision with { Judgement = asked }, question.Limits, run);
+            return true;
+        }
+
         ConcludeUnmet(decision, question.Limits, isDecidedByExit, run);
         if (decision.LintError is null && MayLackOffers())
         {
@@ -186,6 +194,22 @@ internal sealed class Watch(
         }
 
         return true;
+    }
+
+    /// <summary>What may be a design, if only that keeps a longer expression from holding. A plain
+    /// <c>steady</c> gets the same from <see cref="Recovery"/>.</summary>
+    private Problem[] FindOpenDifferences(TestedFramework subject)
+    {
+        var lacksOnlySteady = step.Verb == Verb.Expect && AsksJudge && !IsOnlySteady
+            && expression.FindUnmet().Count() == 1;
+        var known = subject.History.Last?.Differences ?? [];
+
+        return subject.Problem switch
+        {
+            { AtWorst: { } atWorst } when lacksOnlySteady => [atWorst, .. known],
+            { IsSettling: true } when lacksOnlySteady => [.. known],
+            _ => [],
+        };
     }
 
     /// <summary>Whether a lack of offers could explain the failure; false if the framework's
@@ -292,6 +316,13 @@ internal sealed class Watch(
         string[] unverified = [];
         if (step.Verb == Verb.Expect)
         {
+            if (AsksJudge && !IsOnlySteady && judgement.IsSuccess)
+            {
+                // The history of a longer expression knows only whether it has held.
+                var differences = run.Subject.History.Last?.Differences ?? [];
+                judgement = Verdicts.WithDifferences(judgement, differences);
+            }
+
             var ofJudge = AsksJudge ? run.Subject.Unverified : [];
             unverified =
                 [.. ofJudge.Union(judgement.Unverified), .. FindUnmatched(run.Cluster.Simulator)];
@@ -299,9 +330,9 @@ internal sealed class Watch(
 
         Judgement = judgement with { Unverified = unverified };
         List<string> details = judgement.Doubt is { } doubt ? [$"unclear: {doubt.Text}"] : [];
-        if (judgement.Weakness is { } weakness)
+        if (judgement.Differences is not [])
         {
-            details.Add(JudgementText.OfWeakness(weakness));
+            details.AddRange(judgement.Differences.SelectMany(JudgementText.LinesOf));
         }
         else if (judgement.Verdict == Verdict.Weak)
         {

@@ -46,6 +46,11 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteString("shown_verdict"u8, TextTypes.WordOf(story.ShownVerdict));
         json.WriteBoolean("listed"u8, story.IsListed);
         json.WriteString("countdown"u8, story.Countdown);
+
+        var question = story.Judgement?.Question;
+        json.WriteString("question"u8, question?.Text);
+        json.WriteString("if_yes"u8, question?.Yes.Line);
+        json.WriteString("if_no"u8, question?.No.Line);
     }
 
     public async Task<ControlAnswer?> ListAsync(HttpContext context)

@@ -25,15 +25,15 @@ internal sealed class WaitAnswers(EndpointServices services)
         ControlAnswer.Create(json =>
         {
             json.WriteNumber("seq"u8, sequence);
-            if (judgement is { HasRecovered: true })
+            if (judgement is { IsSuccess: true })
             {
                 json.WriteString("verdict"u8, JournalJson.NameOf(judgement.Verdict));
                 json.WriteStrings("unverified", [.. judgement.Unverified, .. unmatched]);
-                if (judgement.Weakness is { } weakness)
+                if (judgement.Difference is { } slow)
                 {
                     // The bindings print this text as it is, and it has the name of a job.
-                    var text = SafeText.Of(JudgementText.OfWeakness(weakness));
-                    json.WriteString("weakness"u8, text + AdviseOnJobs(weakness));
+                    var text = SafeText.Of(JudgementText.OfDifference(slow));
+                    json.WriteString("weakness"u8, text);
                 }
             }
             else if (unmatched is not [])
@@ -93,7 +93,12 @@ internal sealed class WaitAnswers(EndpointServices services)
         var noOffers = await ExplainOffersAsync(wait);
         var report = await ReportAsync(context, failed with { NoOffers = noOffers });
         var notes = await FindNotesAsync();
-        var judgement = Verdicts.OfUnmetWait(wait.Expression.Doubt);
+        var judgement = wait.Expression.Steady?.Judgement is { IsAsked: true } asked
+            ? asked
+            : Verdicts.OfUnmetWait(wait.Expression.Doubt);
+        var unclear = judgement.Difference is { } difference
+            ? SafeText.Of(JudgementText.OfDifference(difference)) + AdviseOnJobs(difference)
+            : judgement.Doubt?.Text;
         return ControlAnswer.Create(
             json =>
             {
@@ -102,7 +107,7 @@ internal sealed class WaitAnswers(EndpointServices services)
                 json.WriteObjects("unmet", failed.Unmet, condition => Write(condition, json));
                 json.WriteBoolean("forgotten"u8, wait.Expression.IsForgotten);
                 json.WriteBoolean("final"u8, wait.Failed.IsCompleted);
-                json.WriteString("unclear"u8, judgement.Doubt?.Text);
+                json.WriteString("unclear"u8, unclear);
                 json.WriteString("verdict"u8, JournalJson.NameOf(judgement.Verdict));
                 json.WriteString("expected"u8, failed.Expression);
                 json.WriteString("not_met"u8, failed.Time);
@@ -114,8 +119,8 @@ internal sealed class WaitAnswers(EndpointServices services)
     }
 
     /// <summary>Without that flag, even a framework of services seems to run jobs.</summary>
-    private string AdviseOnJobs(Problem weakness) =>
-        weakness.Guess is Guess.RetriesJobs or Guess.RunsJobsOnce
+    private string AdviseOnJobs(Problem difference) =>
+        difference.Question?.Yes.Keys is { RetriesJobs: false } or { RepeatsJobs: true }
         && services.Options is { Differences: not [], Cluster: { TaskRules: [], RunsTasks: false } }
             ? "; if its tasks are services, start the mock with --like-mesos"
             : "";
@@ -135,6 +140,11 @@ internal sealed class WaitAnswers(EndpointServices services)
         if (!wait.Failed.IsCompleted || wait.Expression.Steady is not { } steady)
         {
             return null;
+        }
+
+        if (steady.Judgement.IsAsked)
+        {
+            return "the framework differs from before the failure";
         }
 
         if (steady.Judgement.Problem is { IsFinal: true } or { Kind: ProblemKind.NewId })

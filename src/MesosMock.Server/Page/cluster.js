@@ -290,9 +290,10 @@ function storyRow() {
   const [earlier, showEarlier] = foldedSteps();
   const steps = element("ol", "steps");
   const end = element("p");
+  const [answers, showAnswers] = answerLines();
   const [details, showDetails] = foldedSteps();
   const note = element("p", "hint");
-  const node = element("li", "", title, badge, open, earlier, steps, end, details, note);
+  const node = element("li", "", title, badge, open, earlier, steps, end, answers, details, note);
   return [node, story => {
     setText(title, story.title);
     setBadge(badge, toneOf(story.shown_verdict), story.verdict_word);
@@ -301,18 +302,34 @@ function storyRow() {
 
     const all = story.steps.map((step, place) => ({ ...step, place }));
     const happened = all.filter(step => !step.detail);
-    const folded = happened.length > OPEN_STEPS_MAX + 1 ? happened.length - OPEN_STEPS_MAX : 0;
-    showEarlier(counted(folded, "earlier step"), happened.slice(0, folded));
-    showList(steps, happened.slice(folded), step => step.place, stepRow);
+    const cut = happened.length > OPEN_STEPS_MAX + 1 ? happened.length - OPEN_STEPS_MAX : 0;
+    const folded = happened.slice(0, cut).filter(step => step.kind !== "evidence");
+    showEarlier(counted(folded.length, "earlier step"), folded);
+    showList(steps, happened.filter(step => !folded.includes(step)), step => step.place, stepRow);
     const isSettled = story.verdict !== "open" && story.verdict === story.shown_verdict;
     const left = story.countdown === null ? "" : `; ${story.countdown}`;
-    setText(end, (isSettled ? story.end : story.summary) + left);
+    setText(end, (isSettled && story.question === null ? story.end : story.summary) + left);
+    showAnswers(story);
     showDetails("Details", all.filter(step => step.detail));
     setText(note, [
       story.overlaps_text && `Overlaps with ${story.overlaps_text}.`,
       story.no_effect && `But ${story.no_effect}. Try: ${story.suggested_action}`,
     ].filter(Boolean).join(" "));
     note.hidden = note.textContent === "";
+  }];
+}
+
+function answerLines() {
+  const yes = element("code");
+  const no = element("code");
+  const node = element("p", "",
+    "Add one line to [framework].", element("br"),
+    "If yes, a pass: ", yes, element("br"),
+    "If no, a fail: ", no);
+  return [node, story => {
+    node.hidden = story.question === null;
+    setText(yes, story.if_yes);
+    setText(no, story.if_no);
   }];
 }
 

@@ -220,7 +220,11 @@ internal sealed class ActionLineParser(
         if (parameter is null)
         {
             var isPair = Info.TakesPairs && !written.AsSpan().ContainsAnyExcept(KeyCharacters);
-            if (!isPair)
+
+            // An app or a pattern may have other characters, which the action checks.
+            var hasName = action is SetExpectation
+                && (AppKey.Parse(written)?.App ?? NamedRunTime.FindPattern(written)) is not null;
+            if (!isPair && !hasName)
             {
                 return UnknownParameter(written);
             }

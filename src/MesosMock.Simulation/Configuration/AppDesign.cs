@@ -16,7 +16,18 @@ internal sealed record AppDesign
     /// <summary>The value of <see cref="MaxAttempts"/> for <c>"any"</c>.</summary>
     public const int AnyAttempts = int.MaxValue;
 
+    /// <summary>The most apps that a file, or the action <c>expect set</c>, may name.</summary>
+    public const int AppsMax = 200;
+
+    public const string Any = "any";
+
     public static AppDesign None { get; } = new();
+
+    /// <summary>The values of <c>max_attempts</c>.</summary>
+    public static TextType<int> AttemptsType => field ??= TextTypes
+        .Integer(1, FrameworkDesign.CountMax)
+        .Or(Any, count => (int?)count)
+        .To(count => count ?? AnyAttempts);
 
     public AppReplicas? Replicas { get; init; }
 
@@ -105,17 +116,42 @@ internal sealed record AppDesign
 /// <param name="IsPerAgent">Whether the app has one task on each agent.</param>
 internal readonly record struct AppReplicas(int? Count, bool IsPerAgent = false)
 {
+    private const string PerAgentWord = "per-agent";
+
     /// <summary>The framework scales the app as it likes.</summary>
     public static AppReplicas Any => new(Count: null);
 
     public static AppReplicas PerAgent => new(Count: null, IsPerAgent: true);
 
-    public string Toml => this switch
+    public static TextType<AppReplicas> Type => field ??= new(
+        $"an integer from 0 to {FrameworkDesign.CountMax}, \"{PerAgentWord}\", \"{AppDesign.Any}\"",
+        Read)
+    {
+        Words = [PerAgentWord, AppDesign.Any],
+    };
+
+    /// <summary>The value without quotes.</summary>
+    public string Text => this switch
     {
         { Count: { } count } => $"{count}",
-        { IsPerAgent: true } => "\"per-agent\"",
-        _ => "\"any\"",
+        { IsPerAgent: true } => PerAgentWord,
+        _ => AppDesign.Any,
     };
+
+    public string Toml => Count is null ? $"\"{Text}\"" : Text;
+
+    private static string? Read(string text, out AppReplicas value)
+    {
+        if (text is PerAgentWord or AppDesign.Any)
+        {
+            value = text is PerAgentWord ? PerAgent : Any;
+            return null;
+        }
+
+        var error = TextTypes.Integer(0, FrameworkDesign.CountMax).Read(text, out var count);
+        value = new(count);
+        return error;
+    }
 }
 
 /// <summary>Whether the tasks of an app may get another name, image, command, environment or
@@ -141,6 +177,10 @@ internal sealed record AppStatement(string App, AppDesign Keys)
     /// <c>apps.web.replicas = 3</c>.</summary>
     public IEnumerable<string> Lines =>
         Keys.List().Select(key => $"{AppDesign.Table}.{TomlKey}.{key.Key} = {key.Value}");
+
+    /// <summary>Its keys for <c>expect set</c>, such as <c>apps.web.replicas=3</c>.</summary>
+    public IEnumerable<string> Pairs =>
+        Keys.List().Select(key => $"{new AppKey(App, key.Key).Path}={key.Value.Trim('"')}");
 
     /// <summary>The line of a statement that has one key.</summary>
     public string Line => Lines.First();

@@ -23,6 +23,19 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
             ? time
             : null;
 
+    /// <summary>The run times of tasks with like names, the oldest first.</summary>
+    public IEnumerable<NamedRunTime> ListNamedRunTimes()
+    {
+        foreach (var (key, text) in Values.Reverse())
+        {
+            if (NamedRunTime.FindPattern(key) is { } pattern
+                && RunTimes.Type.Read(text, out var time) is null)
+            {
+                yield return new(pattern, time);
+            }
+        }
+    }
+
     /// <summary>Adds valid values, which replace earlier ones of their keys.</summary>
     public ExpectationChanges With(
         IReadOnlyList<KeyValuePair<string, string>> values, ClusterOptions options) =>
@@ -62,12 +75,14 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
     {
         // An export takes these keys from the options, where one may be unstated by now.
         var paths = Values.Select(pair => $"{FrameworkDesign.Table}.{pair.Key}").ToList();
+        var rules =
+            RunTime is { } time ? RunTimes.With(options.TaskRules, time) : options.TaskRules;
+
         return options with
         {
             Changes = this,
             Design = ApplyTo(options.Design),
-            TaskRules =
-                RunTime is { } time ? RunTimes.With(options.TaskRules, time) : options.TaskRules,
+            TaskRules = ListNamedRunTimes().Aggregate(rules, (known, one) => one.AddTo(known)),
             ChangedKeys = options.ChangedKeys?.Where(key => !paths.Contains(key.Key)).ToList(),
         };
     }
@@ -97,11 +112,7 @@ internal sealed record ExpectationKey(
 
     public static IReadOnlyList<ExpectationKey> All { get; } =
     [
-        new(
-            RunTimes.Key,
-            RunTimes.Type,
-            text => RunTimes.Format(Read(RunTimes.Type, text)),
-            (design, _) => design),
+        OfRunTime(RunTimes.Key),
         OfDesign(
             FrameworkDesign.KindKey,
             TextTypes.Choice<FrameworkKind>(),
@@ -125,10 +136,8 @@ internal sealed record ExpectationKey(
         OfFact(
             FrameworkDesign.ReplacesHealthyTasksKey,
             (design, value) => design with { ReplacesHealthyTasks = value }),
-        OfDesign(
+        OfWait(
             FrameworkDesign.UnreachableWaitKey,
-            TextTypes.DurationBetween(TimeSpan.Zero, FrameworkDesign.TimeoutMax),
-            DurationText.Format,
             (design, value) => design with { UnreachableWait = value }),
         OfCount(FrameworkDesign.GangSizeKey, (design, value) => design with { GangSize = value }),
         OfDesign(
@@ -138,7 +147,71 @@ internal sealed record ExpectationKey(
             (design, value) => design with { CalmTime = value ?? FrameworkDesign.CalmTimeDefault }),
     ];
 
-    public static ExpectationKey? Find(string name) => All.FirstOrDefault(key => key.Name == name);
+    public static ExpectationKey? Find(string name)
+    {
+        if (NamedRunTime.FindPattern(name) is not null)
+        {
+            return OfRunTime(name);
+        }
+
+        var keys = AppKey.Parse(name) is { } ofApp ? AllOf(ofApp.App) : All;
+        return keys.FirstOrDefault(key => key.Name == name);
+    }
+
+    /// <summary>The keys of one app, such as <c>apps.web.replicas</c>.</summary>
+    public static IReadOnlyList<ExpectationKey> AllOf(string app)
+    {
+        return
+        [
+            OfDesign(
+                NameOf(FrameworkDesign.ReplicasKey),
+                AppReplicas.Type,
+                replicas => replicas.Text,
+                Writer<AppReplicas?>((keys, value) => keys with { Replicas = value })),
+            OfDesign(
+                NameOf(AppDesign.VersionsKey),
+                TextTypes.Choice<AppVersions>(),
+                TextTypes.WordOf,
+                Writer<AppVersions?>((keys, value) => keys with { Versions = value })),
+            OfFact(
+                NameOf(AppDesign.KeepsUnhealthyTasksKey),
+                Writer<bool?>((keys, value) => keys with { KeepsUnhealthyTasks = value })),
+            OfCount(
+                NameOf(FrameworkDesign.GangSizeKey),
+                Writer<int?>((keys, value) => keys with { GangSize = value })),
+            OfFact(
+                NameOf(FrameworkDesign.ReplacesHealthyTasksKey),
+                Writer<bool?>((keys, value) => keys with { ReplacesHealthyTasks = value })),
+            OfWait(
+                NameOf(FrameworkDesign.UnreachableWaitKey),
+                Writer<TimeSpan?>((keys, value) => keys with { UnreachableWait = value })),
+            OfFact(
+                NameOf(FrameworkDesign.RetriesJobsKey),
+                Writer<bool?>((keys, value) => keys with { RetriesJobs = value })),
+            OfFact(
+                NameOf(FrameworkDesign.RepeatsJobsKey),
+                Writer<bool?>((keys, value) => keys with { RepeatsJobs = value })),
+            OfDesign(
+                NameOf(AppDesign.MaxAttemptsKey),
+                AppDesign.AttemptsType,
+                count => count == AppDesign.AnyAttempts ? AppDesign.Any : $"{count}",
+                Writer<int?>((keys, value) => keys with { MaxAttempts = value })),
+            OfFact(
+                NameOf(AppDesign.ConstantFlowKey),
+                Writer<bool?>((keys, value) => keys with { ConstantFlow = value })),
+        ];
+
+        string NameOf(string key) => new AppKey(app, key).Path;
+
+        Func<FrameworkDesign, T, FrameworkDesign> Writer<T>(Func<AppDesign, T, AppDesign> write) =>
+            (design, value) => design.WithApp(app, keys => write(keys, value));
+    }
+
+    private static ExpectationKey OfRunTime(string name) => new(
+        name,
+        RunTimes.Type,
+        text => RunTimes.Format(Read(RunTimes.Type, text)),
+        (design, _) => design);
 
     private static ExpectationKey OfCount(
         string name, Func<FrameworkDesign, int?, FrameworkDesign> write) =>
@@ -147,6 +220,13 @@ internal sealed record ExpectationKey(
     private static ExpectationKey OfFact(
         string name, Func<FrameworkDesign, bool?, FrameworkDesign> write) =>
         OfDesign(name, TextTypes.Boolean, isTrue => isTrue ? "true" : "false", write);
+
+    private static ExpectationKey OfWait(
+        string name, Func<FrameworkDesign, TimeSpan?, FrameworkDesign> write) => OfDesign(
+        name,
+        TextTypes.DurationBetween(TimeSpan.Zero, FrameworkDesign.TimeoutMax),
+        DurationText.Format,
+        write);
 
     private static ExpectationKey OfDesign<T>(
         string name,
@@ -167,5 +247,25 @@ internal sealed record ExpectationKey(
     {
         Invariant.Holds(type.Read(text, out var value) is null);
         return value;
+    }
+}
+
+/// <summary>The name of a key about one app, such as <c>apps.web.replicas</c>.</summary>
+internal readonly record struct AppKey(string App, string Key)
+{
+    public const string Prefix = $"{AppDesign.Table}.";
+
+    /// <summary>The whole name, without quotes. No valid app has a dot in its name.</summary>
+    public string Path => $"{Prefix}{App}.{Key}";
+
+    /// <summary>Splits a name, whose app may have quotes as in TOML.</summary>
+    /// <returns>Null for a name of another form.</returns>
+    public static AppKey? Parse(string name)
+    {
+        var lastDot = name.LastIndexOf('.');
+
+        return name.StartsWith(Prefix, StringComparison.Ordinal) && lastDot >= Prefix.Length
+            ? new(name[Prefix.Length..lastDot].Trim('"', '\''), name[(lastDot + 1)..])
+            : null;
     }
 }

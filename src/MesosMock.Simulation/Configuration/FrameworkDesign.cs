@@ -69,7 +69,7 @@ internal sealed record FrameworkDesign
     /// <summary>Whether <c>timeout</c> is <c>never</c>.</summary>
     public bool HasNoTimeLimit { get; init; }
 
-    /// <summary>What is stated about single apps, with one entry for each.</summary>
+    /// <summary>What is stated about single apps, with one entry for each, by name.</summary>
     public Repeated<AppStatement> Apps { get; init; }
 
     /// <summary>The values of <c>timeout</c>, in the form of <see cref="WithTimeout"/>.</summary>
@@ -106,17 +106,27 @@ internal sealed record FrameworkDesign
         RepeatsJobs = RepeatsJobs,
     });
 
-    /// <summary>Whether the table <c>apps</c> has the keys of a statement.</summary>
+    /// <summary>Whether the keys of a statement hold for its app.</summary>
     public bool Includes(AppStatement statement) =>
-        statement.Keys.Over(OfOnly(statement.App)) == OfOnly(statement.App);
+        statement.Keys.Over(Of(statement.App)) == Of(statement.App);
 
     /// <summary>The same with a further statement, whose keys replace earlier ones.</summary>
-    public FrameworkDesign With(AppStatement statement)
-    {
-        var merged = statement with { Keys = statement.Keys.Over(Find(statement.App)) };
+    public FrameworkDesign With(AppStatement statement) =>
+        WithApp(statement.App, statement.Keys.Over);
 
-        return this with { Apps = [.. Apps.Where(one => one.App != statement.App), merged] };
+    /// <summary>The same with a change of the keys of one app.</summary>
+    public FrameworkDesign WithApp(string app, Func<AppDesign, AppDesign> change)
+    {
+        var all = Apps.Where(one => one.App != app).Append(new(app, change(Find(app))));
+        var stated = all.Where(one => one.Keys != AppDesign.None);
+
+        // In a fixed order, the same statements make equal designs.
+        return this with { Apps = [.. stated.OrderBy(one => one.App, StringComparer.Ordinal)] };
     }
+
+    /// <summary>Whether an app has <c>replicas</c>, which a count of all tasks may contradict.
+    /// </summary>
+    public bool CountsAnApp() => Apps.Any(one => one.Keys.Replicas is not null);
 
     public bool SpeaksOfJobs() => RetriesJobs is not null || RepeatsJobs is not null;
 

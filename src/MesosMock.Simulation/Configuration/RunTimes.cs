@@ -68,3 +68,41 @@ internal static class RunTimes
         return DurationText.IsNone(text) ? null : TextTypes.Distribution.Read(text, out value);
     }
 }
+
+/// <summary>The run time of the tasks with like names, as in
+/// <c>expect set run_for.thumb-*=10s</c>. It is kept as a task rule before all others.</summary>
+/// <param name="Pattern">A glob of names.</param>
+/// <param name="Time">How long those tasks run.</param>
+internal sealed record NamedRunTime(string Pattern, DurationDistribution Time)
+{
+    /// <summary>Precedes the pattern in the name of the key.</summary>
+    public const string Prefix = $"{RunTimes.Key}.";
+
+    public string Match => $"task(name={Pattern})";
+
+    /// <returns>Null for another key.</returns>
+    public static string? FindPattern(string key) =>
+        key.StartsWith(Prefix, StringComparison.Ordinal) ? key[Prefix.Length..] : null;
+
+    /// <summary>A valid pattern for a glob, with <c>?</c> for each character that needs quotes.
+    /// </summary>
+    public static string PatternOf(string glob) =>
+        glob is "" ? "*" : string.Concat(glob.Select(letter => IsPlain(letter) ? letter : '?'));
+
+    /// <returns>Null for a valid pattern.</returns>
+    public static string? FindProblem(string pattern) => pattern is not "" && pattern.All(IsPlain)
+        ? Glob.FindProblem(pattern)
+        : $"\"{pattern}\" is not a pattern such as thumb-*; allowed: letters, digits and - _ . * ?";
+
+    /// <summary>Puts this rule first. An earlier one for the same tasks keeps its other keys.
+    /// </summary>
+    public IReadOnlyList<TaskRuleOptions> AddTo(IReadOnlyList<TaskRuleOptions> rules)
+    {
+        var own = rules.FirstOrDefault(rule => rule.Match == Match) ?? new() { Match = Match };
+
+        return [own with { RunFor = Time }, .. rules.Where(rule => rule.Match != Match)];
+    }
+
+    private static bool IsPlain(char letter) =>
+        char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.' or '*' or '?';
+}

@@ -171,6 +171,10 @@ internal sealed class ClusterTask
 
     public bool IsReplaced => ReplacedAt is not null;
 
+    /// <summary>Whether so many tasks awaited a replacement that this one's would not be
+    /// recognised. Only observers use it.</summary>
+    public bool IsUntraced { get; set; }
+
     /// <summary>Whether an action has set the task's end for a later time.</summary>
     public bool HasForcedEnd { get; set; }
 
@@ -180,6 +184,19 @@ internal sealed class ClusterTask
 
     /// <summary>Whether the account of jobs has the task. Only observers use it.</summary>
     public bool IsAccounted { get; set; }
+
+    /// <inheritdoc cref="WorkLikeness.TitleOf"/>
+    public string App => field ??= WorkLikeness.TitleOf(Info.Name);
+
+    /// <summary>Whether the account of services has the task as live, and not killed. Only
+    /// observers use it.</summary>
+    public bool IsInServiceAccount { get; set; }
+
+    /// <summary>Whether a failure was under way at its launch. Only observers use it.</summary>
+    public bool IsLaunchedAmidFailure { get; set; }
+
+    /// <summary>Whether <see cref="LargeTasks"/> has taken parts out of its TaskInfo.</summary>
+    public bool IsShortened { get; set; }
 
     /// <summary>Whether its framework's health has counted the task's present failure. Only
     /// observers use it.</summary>

@@ -96,6 +96,7 @@ internal sealed class LargeTasks
         }
 
         task.ReplaceInfo(info);
+        task.IsShortened = true;
     }
 
     private static bool IsOver(Executor executor) =>

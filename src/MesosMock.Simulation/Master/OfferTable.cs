@@ -98,8 +98,11 @@ internal sealed class OfferTable(Simulator simulator)
 
     private sealed class OfferTimeout(Offer offer) : Timer
     {
-        public override void Fire(Simulator simulator) =>
+        public override void Fire(Simulator simulator)
+        {
             simulator.Offers.Rescind(offer, outcome: OfferOutcome.Expired);
+            simulator.Observers.OnOfferUnused(offer);
+        }
     }
 
     private sealed class InverseOfferTimeout(InverseOffer offer) : Timer

@@ -335,6 +335,7 @@ internal sealed class TaskSuccession(Framework framework)
         RefusedCount += task.IsRefused ? 1 : 0;
         if (_waiting.Count > WaitingMax && _waiting.First is { } oldest)
         {
+            oldest.Task.IsUntraced = true;
             Forget(oldest.Task);
         }
     }

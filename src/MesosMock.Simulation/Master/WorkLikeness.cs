@@ -28,6 +28,20 @@ internal static partial class WorkLikeness
         return title is "" ? AppDesign.All : title;
     }
 
+    /// <summary>Why no app can have this title; null if one can.</summary>
+    public static string? FindTitleProblem(string name)
+    {
+        var hasOnlySafeLetters = name.All(letter =>
+            letter is '-' or '_' or '*'
+            || (char.IsLetterOrDigit(letter) && !char.IsAsciiDigit(letter)));
+        var isTrimmed = name is not "" && name.Trim('*', '-', '_') == name;
+
+        return name == AppDesign.All || (hasOnlySafeLetters && isTrimmed)
+            ? null
+            : $"\"{name}\" is not the name of an app, which has no numbers, ids, dots or spaces; "
+                + $"did you mean \"{TitleOf(name)}\"?";
+    }
+
     /// <summary>The first word of a task's name: <c>web</c> for <c>web-blue</c> and <c>17.web</c>,
     /// and nothing for a UUID. It may also be a prefix that all apps have.</summary>
     public static string FirstWordOf(ClusterTask task) => string.Concat(AppOf(task)

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -13,6 +14,9 @@ internal sealed class Observers
     private readonly Simulator _simulator;
     private readonly RelatedActions _related;
     private readonly Judges _judges;
+
+    // An account lives as long as the record of its framework.
+    private readonly ConditionalWeakTable<Framework, ServiceAccount> _services = [];
 
     // The journal entry of the command that is being applied.
     private long _commandEntry;
@@ -85,6 +89,9 @@ internal sealed class Observers
     /// <summary>Whether the linter or another observer needs simulator turns because it waits for
     /// real time to pass.</summary>
     public bool NeedsTurns => Linter is { IsWatching: true } || Stories.NeedsTurns;
+
+    public ServiceAccount ServicesOf(Framework framework) =>
+        _services.GetValue(framework, static owner => new(owner));
 
     /// <inheritdoc cref="FinishedWork.IsService"/>
     public bool IsService(ClusterTask task) => FinishedWork.IsService(task);
@@ -278,13 +285,19 @@ internal sealed class Observers
         History?.OnLaunch(task);
         FinishedWork.OnLaunch(task);
         Jobs.OnLaunch(task);
+        ServicesOf(task.Framework).OnLaunch(task, _simulator);
     }
+
+    /// <summary>A framework has sent a KILL for a task that the master tracks.</summary>
+    public void OnKillAsked(ClusterTask task) =>
+        ServicesOf(task.Framework).OnKill(task, _simulator);
 
     /// <summary>The master has listed a task, or has changed its state.</summary>
     public void OnTaskChanged(ClusterTask task)
     {
         FinishedWork.OnTaskChanged(task);
         Jobs.OnState(task, task.State);
+        ServicesOf(task.Framework).OnChanged(task, _simulator);
         Timeline?.OnTaskChanged(task);
         _judges.Lines.OnTaskChanged(task);
         if (task.State is TaskState.Running or TaskState.Finished)
@@ -334,6 +347,7 @@ internal sealed class Observers
     public void OnTaskUnknown(ClusterTask task)
     {
         Jobs.OnState(task, TaskState.Unknown);
+        ServicesOf(task.Framework).OnOver(task, _simulator);
         Timeline?.OnTaskUnknown(task);
     }
 
@@ -342,6 +356,26 @@ internal sealed class Observers
     {
         Jobs.OnAgentChanged(agent);
         Timeline?.OnAgentChanged(agent);
+        var isRestarting = agent.Outage is { Kind: AgentOutageKind.Restarting };
+        foreach (var task in isRestarting ? agent.Tasks : [])
+        {
+            ServicesOf(task.Framework).OnAgentRestart(_simulator.Now);
+        }
+
+        // A new master does not know the tasks of an awaited agent, so their state never changes.
+        foreach (var task in agent.Status == AgentStatus.Gone ? agent.Tasks : [])
+        {
+            ServicesOf(task.Framework).OnOver(task, _simulator);
+        }
+    }
+
+    /// <summary>A framework has declined an offer, or has let it expire.</summary>
+    public void OnOfferUnused(Offer offer)
+    {
+        for (var i = 0; i < Stories.Followed.Count; i++)
+        {
+            Stories.Followed[i].Evidence?.OnUnused(offer);
+        }
     }
 
     public void OnOperationDropped(OfferOperation operation, string reason) =>

@@ -30,7 +30,13 @@ internal static class ExpectationCopies
         Timeout = codec.NumberOrNull(source?.Timeout),
         RepeatsJobs = codec.FlagOrNull(source?.RepeatsJobs),
         HasNoTimeLimit = codec.Flag(source?.HasNoTimeLimit),
+        Apps = [.. codec.List<AppStatement>(source?.Apps, CopyStatement)],
     };
+
+    public static Question CopyQuestion(ViewCodec codec, Question? source) => new(
+        codec.Text(source?.Text),
+        codec.Part(source?.Yes, CopyStatement),
+        codec.Part(source?.No, CopyStatement));
 
     public static ExpectationChanges CopyChanges(ViewCodec codec, ExpectationChanges? source)
     {
@@ -40,4 +46,26 @@ internal static class ExpectationCopies
             EarlierTimeout = codec.NumberOrNull(source?.EarlierTimeout),
         };
     }
+
+    private static AppStatement CopyStatement(ViewCodec codec, AppStatement? source) =>
+        new(codec.Text(source?.App), codec.Part(source?.Keys, CopyApp));
+
+    private static AppDesign CopyApp(ViewCodec codec, AppDesign? source) => new()
+    {
+        Replicas = CopyReplicas(codec, source?.Replicas),
+        Versions = codec.NumberOrNull(source?.Versions),
+        KeepsUnhealthyTasks = codec.FlagOrNull(source?.KeepsUnhealthyTasks),
+        GangSize = codec.NumberOrNull(source?.GangSize),
+        ReplacesHealthyTasks = codec.FlagOrNull(source?.ReplacesHealthyTasks),
+        UnreachableWait = codec.NumberOrNull(source?.UnreachableWait),
+        RetriesJobs = codec.FlagOrNull(source?.RetriesJobs),
+        RepeatsJobs = codec.FlagOrNull(source?.RepeatsJobs),
+        MaxAttempts = codec.NumberOrNull(source?.MaxAttempts),
+        ConstantFlow = codec.FlagOrNull(source?.ConstantFlow),
+    };
+
+    private static AppReplicas? CopyReplicas(ViewCodec codec, AppReplicas? source) =>
+        codec.FlagOrNull(source?.IsPerAgent) is { } isPerAgent
+            ? new AppReplicas(codec.NumberOrNull(source?.Count), isPerAgent)
+            : null;
 }

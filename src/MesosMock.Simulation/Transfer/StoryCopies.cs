@@ -68,6 +68,7 @@ internal static class StoryCopies
         codec.Number(source?.StartTime))
     {
         End = codec.Number(source?.End),
+        HasFlow = codec.Flag(source?.HasFlow),
         HasFinishedJob = codec.Flag(source?.HasFinishedJob),
         IsFollowedByOtherWork = codec.Flag(source?.IsFollowedByOtherWork),
         KeepsNoTasks = codec.Flag(source?.KeepsNoTasks),
@@ -161,7 +162,7 @@ internal static class StoryCopies
     {
         Unverified = codec.List(source?.Unverified, (part, item) => part.Text(item)),
         TimeLeft = codec.NumberOrNull(source?.TimeLeft),
-        Weakness = codec.PartOrNull(source?.Weakness, CopyProblem),
+        Differences = codec.List(source?.Differences, CopyProblem),
     };
 
     public static Problem CopyProblem(ViewCodec codec, Problem? source) => new(
@@ -177,9 +178,10 @@ internal static class StoryCopies
         Guess = codec.Number(source?.Guess),
         Output = codec.List(codec.Private(source?.Output), (part, item) => part.Text(item)),
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
+        Question = codec.PartOrNull(source?.Question, ExpectationCopies.CopyQuestion),
         Labels = codec.List(source?.Labels, RecordCopies.CopyLabel),
         BeginsWithOwner = codec.Flag(source?.BeginsWithOwner),
-        Least = codec.Number(source?.Least),
+        App = codec.Text(source?.App),
     };
 
     public static Doubt CopyDoubt(ViewCodec codec, Doubt? source) => new(
@@ -203,6 +205,7 @@ internal static class StoryCopies
         codec.Flag(source?.IsCaused))
     {
         IsMinor = codec.Flag(source?.IsMinor),
+        IsKill = codec.Flag(source?.IsKill),
         IsDetail = codec.Flag(source?.IsDetail),
         Finding = codec.PartOrNull(source?.Finding, CopyStepFinding),
     };

@@ -160,7 +160,7 @@ public sealed partial class ReplayCommandTests
                 "fault add time.skew target=framework(beta)",
                 "time step 30s",
                 "agents add 1",
-                "expect set run_for=30ms timeout=9s",
+                "expect set run_for=30ms timeout=9s run_for.a*=20ms apps.*.replicas=any",
                 "fault add kill.lost",
                 "undo",
             ])

@@ -10,7 +10,27 @@ namespace MesosMock.Tests.Combinations;
 /// <param name="From">The second at which its failure began.</param>
 /// <param name="At">The second at which it was given.</param>
 /// <param name="Hit">For each framework, whether the failure has certainly hit it.</param>
-internal sealed record Answer(Verdict Verdict, string Text, double From, double At, bool[] Hit);
+internal sealed record Answer(Verdict Verdict, string Text, double From, double At, bool[] Hit)
+{
+    /// <summary>The index of its story's action among those that were taken; null unless it is
+    /// the answer of a story.</summary>
+    public int? Story { get; init; }
+
+    /// <summary>For a wait, when the last of the failures that overlap began; else as
+    /// <see cref="From"/>.</summary>
+    public double LastFrom { get; init; } = From;
+
+    /// <summary>Null if it asks nothing.</summary>
+    public MesosMock.Simulation.Judging.Question? Question { get; init; }
+
+    /// <summary>Whether it says that nothing was tested, or that the cluster is to blame.</summary>
+    public bool HasDoubt { get; init; }
+
+    public bool Succeeds => Verdict is Verdict.Pass or Verdict.Weak;
+
+    public override string ToString() =>
+        $"{(Story is null ? "test" : "story")} {From}-{At} s {Verdict}: {Text}";
+}
 
 /// <summary>Plays a combination in simulated time, and collects the answers of its asker.</summary>
 internal sealed class CombinationRun(Combination combination)
@@ -27,6 +47,7 @@ internal sealed class CombinationRun(Combination combination)
 
     // For each framework, whether its harm has failed the story that is played again.
     private bool[] _blamed = [false, false];
+    private Cluster? _cluster;
 
     /// <summary>The accounts of the run that has given the answers.</summary>
     public OwnAccount[] Accounts { get; private set; } = [];
@@ -34,14 +55,15 @@ internal sealed class CombinationRun(Combination combination)
     /// <summary>The text of the scenario or the export; empty for other askers.</summary>
     public string File { get; private set; } = "";
 
-    /// <summary>The run by hand; null for a scenario.</summary>
-    public HandRun? Hand { get; private set; }
+    /// <summary>The stories of the run that has given the answers.</summary>
+    public IReadOnlyList<ActionStory> Stories => _cluster?.View.Stories ?? [];
 
     /// <summary>Whether the replay or the export is that of a story that has failed.</summary>
     public bool RepeatsFailedStory { get; private set; }
 
-    /// <summary>Further keys of <c>[framework]</c>.</summary>
-    public string Keys { get; init; } = "";
+    /// <summary>Further lines of <c>[framework]</c>, which replace those with the same keys.
+    /// </summary>
+    public IReadOnlyList<string> Keys { get; init; } = [];
 
     /// <summary>The actions, each with its second, and with the end of each ratio.</summary>
     private IEnumerable<(double At, Blow? Blow)> Plan
@@ -58,21 +80,8 @@ internal sealed class CombinationRun(Combination combination)
         }
     }
 
-    private string Stated => combination.Statement switch
-    {
-        Statement.Replicas => $"replicas = {DesignedFramework.Replicas}\n{Keys}",
-        Statement.Slack => $"healthy = 'count(task(state=RUNNING)) >= {Least}'\n{Keys}",
-        _ => Keys,
-    };
-
-    /// <summary>One task less than the first framework ever wants.</summary>
-    private int Least => combination.Members[0].Shape switch
-    {
-        Shape.Queue => 0,
-        Shape.GrowingPool => DesignedFramework.Workers - 1,
-        Shape.Replicas or Shape.Upgrade => DesignedFramework.Replicas - 1,
-        _ => 1,
-    };
+    private string Stated => string.Join('\n', combination.Stated.Lines.Concat(Keys)
+        .GroupBy(line => line.Split(" = ")[0], (_, lines) => lines.Last()));
 
     private string Cluster => $$"""
         like_mesos = true
@@ -80,7 +89,7 @@ internal sealed class CombinationRun(Combination combination)
         master.heartbeat_interval = "3s"
         mesos.agent_count = {{combination.Agents}}
         task_rule = [
-          { match = "task(job-*)", run_for = "20s" },
+          { match = "task(job-*)", run_for = "8s" },
           { match = "task(*)", run_for = "8760h" },
         ]
         """;
@@ -90,21 +99,19 @@ internal sealed class CombinationRun(Combination combination)
         switch (combination.Asker)
         {
             case Asker.Story:
-                return PlayStories();
-            case Asker.Wait:
+                return PlayStories(Start());
+            case Asker.Wait or Asker.StoryAndWait:
                 return PlayWait();
             case Asker.Scenario or Asker.HastyScenario:
                 File = WriteScenario();
                 return await PlayFileAsync();
             default:
-                PlayStories();
-                return await PlayAgainAsync();
+                return await PlayAgainAsync(Start());
         }
     }
 
-    private List<Answer> PlayStories()
+    private List<Answer> PlayStories(HandRun run)
     {
-        var run = Start();
         Act(run, () => NoteVerdicts(run));
         NoteVerdicts(run);
         for (var i = 0; i < StoryTimeMax && run.Stories.Any(IsPending); i++)
@@ -113,9 +120,12 @@ internal sealed class CombinationRun(Combination combination)
             NoteVerdicts(run);
         }
 
-        var open = run.Stories.Where(IsPending)
-            .Select(story => new Answer(Verdict.Open, story.End, 0, 0, [false, false]));
-        return [.. _settled.Values, .. open];
+        foreach (var story in run.Stories.Where(IsPending))
+        {
+            _settled[story.Sequence] = AnswerOf(story, run.Runner) with { Verdict = Verdict.Open };
+        }
+
+        return [.. _settled.OrderBy(one => one.Key).Select(one => one.Value)];
     }
 
     private List<Answer> PlayWait()
@@ -127,27 +137,42 @@ internal sealed class CombinationRun(Combination combination)
             return [];
         }
 
-        Act(run, () => { });
-        var judgement = run.Ask(question);
+        List<Answer> stories = [];
+        if (combination.Asker == Asker.StoryAndWait)
+        {
+            stories = PlayStories(run);
+        }
+        else
+        {
+            Act(run, () => { });
+        }
 
-        // A test may change the workload between two failures, so only the last ones count.
-        var last = _began.FindLastIndex(
-            one => _began.TrueForAll(other => other.At >= one.At || other.Until < one.At));
-        var text = (judgement.Problem ?? judgement.Weakness)?.Text + judgement.Doubt?.Text;
-        if (last < 0)
+        var judgement = run.Ask(question);
+        var failures = _began.FindAll(one => !one.IsRepair);
+        if (failures is [])
         {
             return [];
         }
 
+        var last = failures.Last(
+            one => failures.TrueForAll(other => other.At >= one.At || other.Until < one.At));
+        var text = $"{judgement.Problem?.Text} {judgement.Doubt?.Text} {judgement.Question?.Text}";
+        var answer = AnswerOf(judgement.Verdict, text.Trim(), last, run.Runner);
+
         // A wait is about a second framework only until that has recovered.
-        var answer = AnswerOf(judgement.Verdict, text, _began[last], run.Runner);
-        var isSecondLate = Accounts[^1].HarmedAt > _began[last].Until + CalmTime;
-        return [answer with { Hit = [answer.Hit[0], answer.Hit[^1] && !isSecondLate] }];
+        var isSecondLate = Accounts.Length > 1 && Accounts[1].HarmedAt > last.Until + CalmTime;
+        var wait = answer with
+        {
+            From = failures[0].At,
+            Hit = [answer.Hit[0], answer.Hit[^1] && !isSecondLate],
+            HasDoubt = judgement.Doubt is not null,
+        };
+        return [.. stories, wait];
     }
 
-    private async Task<List<Answer>> PlayAgainAsync()
+    private async Task<List<Answer>> PlayAgainAsync(HandRun run)
     {
-        var run = Hand!; // the stories were played
+        PlayStories(run);
         var story = StoryChoice.FindToReplay(run.Cluster.View)?.Sequence;
         if (_settled.GetValueOrDefault(story ?? 0) is { Verdict: Verdict.Fail } failed)
         {
@@ -189,6 +214,7 @@ internal sealed class CombinationRun(Combination combination)
         var result = await AttemptLoop.RunAsync(scenario, attempt =>
         {
             runner = new(optionsOf(attempt), NextTraits());
+            _cluster = runner.Cluster;
             return runner.PlayAsync(attempt, default);
         });
         var end = runner!.Now.TotalSeconds; // there is one attempt at least
@@ -198,9 +224,14 @@ internal sealed class CombinationRun(Combination combination)
         var early = Math.Max(0, from + CalmTime - end);
         runner.Wait(early);
         end += early;
-        bool[] tested =
-            [.. Accounts.Select((_, i) => _blamed[i] || Names[i] == result.Framework.Info?.Name)];
-        return [new(result.Verdict, LiveReplay.Conclude(result).Sentence, from, end, tested)];
+
+        // Each failure of a scenario is optional, so it may have run nothing but a repair.
+        var hasFailure = Stories.Any(story => story.Kind == StoryKind.Disturbance);
+        var name = hasFailure ? result.Framework.Info?.Name : null;
+        bool[] tested = [.. Accounts.Select((_, i) => _blamed[i] || Names[i] == name)];
+        var text = LiveReplay.Conclude(result).Sentence;
+        var hasDoubt = result.Judgement.Doubt is not null || result.Miss is not null;
+        return [new(result.Verdict, text, from, end, tested) { HasDoubt = hasDoubt }];
     }
 
     private string WriteScenario()
@@ -223,12 +254,9 @@ internal sealed class CombinationRun(Combination combination)
             + $"[framework]\n{Stated}\n[cluster]\n{Cluster}";
     }
 
-    private int FirstCount() => combination.Members[0].Shape switch
-    {
-        Shape.Daemon or Shape.DaemonOfOneName => combination.Agents,
-        Shape.ShrinkingPool or Shape.GrowingPool => DesignedFramework.Workers,
-        _ => DesignedFramework.Replicas,
-    };
+    private int FirstCount() => combination.Members[0].IsDaemon
+        ? combination.Agents
+        : combination.Members[0].Apps.Sum(app => app.Count);
 
     private static string LineOf(Blow? blow, string task, string agent) => blow?.Failure switch
     {
@@ -237,6 +265,11 @@ internal sealed class CombinationRun(Combination combination)
         Failure.Drop => $"tasks force {task} DROPPED",
         Failure.Partition => $"agents partition {agent}",
         Failure.ShortPartition => $"agents partition {agent} --detect 1s --return-after 8s",
+        Failure.EndlessPartition => $"agents partition {agent} --detect 1s --return-after never",
+        Failure.KillTask => $"tasks kill {task}",
+        Failure.Unhealthy => $"tasks unhealthy {task}",
+        Failure.Heal => "heal",
+        Failure.Undo => "undo",
         Failure.Kill => $"agents kill {agent}",
         Failure.Restart => $"agents restart {agent}",
         Failure.Failover => "master failover",
@@ -246,9 +279,10 @@ internal sealed class CombinationRun(Combination combination)
 
     private HandRun Start()
     {
-        Hand = new HandRun(NextTraits(), new MasterServerOptions { Cluster = Configure() }, 0);
-        Hand.Runner.ShowsProcess = true;
-        return Hand;
+        var run = new HandRun(NextTraits(), new MasterServerOptions { Cluster = Configure() }, 0);
+        run.Runner.ShowsProcess = true;
+        _cluster = run.Cluster;
+        return run;
     }
 
     private void Act(HandRun run, Action eachSecond)
@@ -277,9 +311,10 @@ internal sealed class CombinationRun(Combination combination)
         {
             Failure.Failover => simulator.FrameworkTable.Known
                 .Any(known => known.Info.Name == name && known.IsConnected),
-            Failure.Partition or Failure.ShortPartition or Failure.Kill or Failure.Restart =>
+            Failure.Partition or Failure.ShortPartition or Failure.EndlessPartition
+                or Failure.Kill or Failure.Restart =>
                 running.Any(one => one.Agent == task?.Agent && one.Framework.Info.Name == name),
-            Failure.Ratio or null => false,
+            Failure.Ratio or Failure.Heal or Failure.Undo or null => false,
             _ => name == Names[blow.Member],
         }).ToArray();
         var line = LineOf(blow, $"task:{task?.Id.Value}", $"agent:{task?.Agent.Id.Value}");
@@ -292,11 +327,11 @@ internal sealed class CombinationRun(Combination combination)
         var now = run.Runner.Now.TotalSeconds;
         var length = blow.Failure switch
         {
-            Failure.Partition => PartitionTime,
+            Failure.Partition or Failure.EndlessPartition => PartitionTime,
             Failure.Ratio => RatioTime,
             _ => 0,
         };
-        _began.Add(new(result.Sequence, now, now + length, hit, blow.Failure == Failure.Ratio));
+        _began.Add(new(result.Sequence, now, now + length, hit, blow));
     }
 
     private static bool IsPending(ActionStory story) =>
@@ -305,30 +340,40 @@ internal sealed class CombinationRun(Combination combination)
     /// <summary>A story may take its verdict back, and then has the later one's time.</summary>
     private void NoteVerdicts(HandRun run)
     {
-        foreach (var story in run.Stories.Where(story => !IsPending(story)))
+        foreach (var story in run.Stories.Where(story => story.IsListed && !IsPending(story)))
         {
-            var isNew = _settled.GetValueOrDefault(story.Sequence)?.Verdict != story.ShownVerdict;
-            if (isNew && _began.Find(one => one.Action == story.Sequence) is { } began)
+            var known = _settled.GetValueOrDefault(story.Sequence);
+            if (known?.Verdict != story.ShownVerdict || known.Question != story.Judgement?.Question)
             {
-                _settled[story.Sequence] =
-                    AnswerOf(story.ShownVerdict, story.End, began, run.Runner);
+                _settled[story.Sequence] = AnswerOf(story, run.Runner);
             }
         }
+    }
+
+    private Answer AnswerOf(ActionStory story, SimulatedRunner runner)
+    {
+        // The end of a ratio may have a story of its own, which then counts as the action before.
+        var index = _began.FindLastIndex(one => one.Action <= story.Sequence);
+        return AnswerOf(story.ShownVerdict, story.End, _began[index], runner) with
+        {
+            Story = index,
+            Question = story.Judgement?.Question,
+            HasDoubt = story.Judgement?.Doubt is not null,
+        };
     }
 
     private Answer AnswerOf(Verdict verdict, string text, Began began, SimulatedRunner runner)
     {
         // Only the framework knows whether a ratio has hit it. A second one's story begins with
         // that hit, so its harm and its change by design must come later.
-        var isAlone = _began.TrueForAll(other => other.IsRatio);
+        var isAlone = _began.TrueForAll(other => other.IsRatio || other.IsRepair);
         var hit = began.IsRatio ? [.. Accounts.Select(IsHitByRatio)] : began.Hit;
         return new(verdict, text, began.At, runner.Now.TotalSeconds, hit);
 
         bool IsHitByRatio(OwnAccount own) => Accounts is [_]
             ? own.Losses is not []
-            : isAlone && own.Losses.Exists(at => at < own.BlamedAt) && own.Counts
-                .TakeWhile(count => count.At <= own.Losses[0])
-                .DistinctBy(count => count.Meant).Count() == 1;
+            : isAlone && own.Losses.Exists(at => at <= own.ErredAt)
+                && !own.Changes.Exists(at => at > began.At && at <= own.Losses[0]);
     }
 
     private FrameworkTraits NextTraits()
@@ -338,6 +383,8 @@ internal sealed class CombinationRun(Combination combination)
         var all = combination.Members.Select((member, i) => new FrameworkTraits
         {
             Name = Names[i],
+            Bug = member.Harm == Harm.NoReturn ? Bug.NeverResubscribes : Bug.None,
+            IsPartitionAware = !member.Quirks.HasFlag(Quirks.Unaware),
             Create = (master, traits, _) =>
                 new DesignedFramework(master, traits, member, accounts[i]),
         }).ToList();
@@ -352,5 +399,10 @@ internal sealed class CombinationRun(Combination combination)
         return loaded.Settings!.Cluster; // no problem, so there
     }
 
-    private sealed record Began(long Action, double At, double Until, bool[] Hit, bool IsRatio);
+    private sealed record Began(long Action, double At, double Until, bool[] Hit, Blow Blow)
+    {
+        public bool IsRatio => Blow.Failure == Failure.Ratio;
+
+        public bool IsRepair => Blow.IsRepair;
+    }
 }

@@ -6,111 +6,63 @@ using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Tests.Combinations;
 
-/// <summary>What a <see cref="DesignedFramework"/> knows of one run. It is the law's oracle.
-/// </summary>
-internal sealed class OwnAccount
-{
-    /// <summary>When its harm first showed at the master, in seconds; null if it has not.</summary>
-    public double? HarmedAt { get; set; }
-
-    /// <summary>From when a failed verdict is right; null for never. That includes a pool that has
-    /// shrunk without any KILL, by not replacing lost tasks: to the master it has given them up.
-    /// </summary>
-    public double? BlamedAt
-    {
-        get => field ?? HarmedAt;
-        set;
-    }
-
-    /// <summary>For each moment, how many tasks it has, and how many it is meant to have.</summary>
-    public List<(double At, int Tasks, int Meant)> Counts { get; } = [];
-
-    /// <summary>When it has launched a task that replaces none.</summary>
-    public List<double> FirstLaunches { get; } = [];
-
-    /// <summary>When it has lost a task or its stream.</summary>
-    public List<double> Losses { get; } = [];
-
-    /// <summary>Whether more tasks may have been on their way at a moment: it has launched new work
-    /// within 10 s, or within twice its longest pause between such launches.</summary>
-    public bool MayBeStarting(double moment)
-    {
-        var launches = FirstLaunches.FindAll(at => at <= moment);
-        var pauses = launches.Zip(launches.Skip(1), (first, next) => 2 * (next - first));
-        return moment - launches.LastOrDefault() < pauses.Append(10).Max();
-    }
-}
-
-/// <summary>A correct framework of an ordinary design, with random ids, that may do one harm.
+/// <summary>A correct framework of one shape that may do one harm, and writes down what it does.
 /// </summary>
 internal sealed class DesignedFramework(
     SimulatedRunner master, FrameworkTraits traits, Member member, OwnAccount account)
     : FlawedClient(master, traits, new FrameworkStore())
 {
-    public const int Replicas = 3;
-    public const int Workers = 4;
-    public const int PoolStep = 2;
-
     private const double WarmUp = 8;
     private const double CopyTimeMin = 3;
+    private const double BlockTimeMin = 6;
+    private const double OfferRound = 2;
 
-    private static readonly Filters Pause = new() { RefuseSeconds = 2 };
+    private static readonly Filters Pause = new() { RefuseSeconds = OfferRound };
 
-    private readonly List<Own> _tasks = [];
-    private readonly List<Own> _returned = [];
+    private readonly OwnApp[] _apps = [.. member.Apps.Select(plan => new OwnApp(plan))];
+    private readonly Dictionary<TaskId, OwnTask> _launched = [];
     private readonly Dictionary<TaskId, double> _killAt = [];
-    private readonly Dictionary<TaskId, string> _names = [];
-    private readonly Queue<string> _retries = [];
-    private readonly HashSet<string> _mayFinish = [];
+    private readonly List<string> _retries = [];
+    private readonly HashSet<string> _failedJobs = [];
     private readonly HashSet<AgentId> _agents = [];
+    private readonly HashSet<AgentId> _blocked = [];
     private readonly List<WireOffer> _offers = [];
-    private AgentId? _abandoned;
-    private TaskId? _givenUp;
-    private int _surplus;
-    private int _owed;
-    private int _launches;
+    private OwnTask? _givenUp;
+    private OwnTask? _copied;
+    private string? _finishedJob;
+    private string? _repeatedJob;
+    private double? _blockedSince;
     private int _jobs;
     private double _launchAt;
     private double _tickedAt;
     private double _copyTime;
+    private bool _hasLost;
+    private bool _restartsAll;
     private bool _hasHarmed;
 
     private Shape Shape => member.Shape;
-
-    private bool IsDaemon => Shape is Shape.Daemon or Shape.DaemonOfOneName;
 
     private bool HasChanged => Now >= member.ChangeAt;
 
     private int Version => Shape == Shape.Upgrade && HasChanged ? 2 : 1;
 
-    private List<Own> Old => _tasks.FindAll(task => task.Version != Version);
-
-    private int Wanted => _surplus + Shape switch
-    {
-        Shape.ShrinkingPool => Workers - (HasChanged ? PoolStep : 0),
-        Shape.GrowingPool => Workers + (HasChanged ? PoolStep : 0),
-        _ => Replicas,
-    };
-
-    private int Present => _tasks.Count(task => !task.IsAway);
-
-    private int Meant => IsDaemon ? _agents.Count : Wanted;
-
-    private int Extra => Old is not [] && _killAt.Count == 0 ? 1 : 0;
-
-    private bool IsDue(Harm harm) =>
-        member.Harm == harm && SinceFirstAction >= member.HarmAfter;
+    private IEnumerable<OwnApp> Services => _apps.Where(app => !app.IsQueue);
 
     protected override void OnTick()
     {
-        if (Shape == Shape.ShrinkingPool && HasChanged && _tickedAt < member.ChangeAt
-            && _tasks.Count <= Wanted)
+        if (Does(Harm.Hangs))
         {
-            account.BlamedAt ??= Now;
+            return;
         }
 
-        DoHarm();
-        Plan();
+        NoteQuietShrinking();
+        DoTimedHarm();
+        RestartAllIfDue();
+        foreach (var app in Services)
+        {
+            Plan(app);
+        }
+
         foreach (var id in _killAt.Keys.Where(id => Now >= _killAt[id]).ToList())
         {
             _killAt[id] = Now + 10;
@@ -119,19 +71,28 @@ internal sealed class DesignedFramework(
 
         _offers.ToList().ForEach(Answer);
         _offers.Clear();
+        NoteCounts();
         _tickedAt = Now;
-        account.Counts.Add((Now, Present + _returned.Count, Meant));
     }
 
     protected override void OnEvent(Event message)
     {
+        if (Does(Harm.Hangs))
+        {
+            return;
+        }
+
         _offers.AddRange(message.Offers?.Offers ?? []);
         _offers.RemoveAll(offer => offer.Id == message.Rescind?.OfferId);
         if (message.Subscribed is { } subscribed)
         {
             Id = subscribed.FrameworkId;
-            var ids = _tasks.Select(task => task.Id).Union(_killAt.Keys);
-            var known = new ReconcileCall { Tasks = [.. ids.Select(ReconcileOf)] };
+            Subscriptions++;
+            var ids = _apps.SelectMany(app => app.Tasks).Select(task => task.Id);
+            var known = new ReconcileCall
+            {
+                Tasks = [.. ids.Union(_killAt.Keys).Select(ReconcileOf)],
+            };
             Send(CallType.Reconcile, call => call with { Reconcile = known });
             Send(CallType.Reconcile, call => call with { Reconcile = new() });
         }
@@ -139,6 +100,10 @@ internal sealed class DesignedFramework(
         {
             OnUpdate(status);
             AcknowledgeAtOnce(status);
+        }
+        else if (message.Failure is { AgentId: { } agent, ExecutorId: null })
+        {
+            _agents.Remove(agent);
         }
 
         static ReconcileCallTask ReconcileOf(TaskId id) => new() { TaskId = id };
@@ -150,217 +115,455 @@ internal sealed class DesignedFramework(
         if (ExitCode is null)
         {
             account.Losses.Add(Now);
+            NoteHarmIf(member.Harm == Harm.NoReturn);
         }
     }
 
-    private void DoHarm()
+    private bool IsDue(Harm harm) => member.Harm == harm && SinceFirstAction >= member.HarmAfter;
+
+    private bool Does(Harm harm) => member.Harm == harm && _hasHarmed;
+
+    /// <returns>True once, if the harm is due.</returns>
+    private bool TryBegin(Harm harm)
     {
-        if (IsDue(Harm.Crashes))
+        if (_hasHarmed || !IsDue(harm))
+        {
+            return false;
+        }
+
+        _hasHarmed = true;
+        account.ErredAt ??= Now;
+        return true;
+    }
+
+    private void NoteHarmIf(bool isCertain)
+    {
+        if (isCertain)
         {
             account.HarmedAt ??= Now;
+        }
+    }
+
+    private int MeantOf(OwnApp app) => Shape switch
+    {
+        _ when member.IsDaemon => _agents.Count,
+        Shape.ShrinkingPool when HasChanged => app.Plan.Count - Member.PoolStep,
+        Shape.GrowingPool when HasChanged => app.Plan.Count + Member.PoolStep,
+        _ => app.Plan.Count,
+    };
+
+    private int WantedOf(OwnApp app) => Math.Max(0, MeantOf(app) + app.Surplus);
+
+    /// <summary>An upgrade has one task more, unless an old one is being killed.</summary>
+    private int ExtraOf(OwnApp app) =>
+        _killAt.Count == 0 && app.Tasks.Exists(task => task.Version != Version) ? 1 : 0;
+
+    private void NoteQuietShrinking()
+    {
+        if (Shape == Shape.ShrinkingPool && HasChanged && _tickedAt < member.ChangeAt
+            && _apps[0].Tasks.Count <= WantedOf(_apps[0]))
+        {
+            account.ShrankQuietlyAt = Now;
+        }
+    }
+
+    private void NoteCounts()
+    {
+        var counts = new ServiceCounts(
+            Now,
+            [.. Services.Select(app => app.Tasks.Count(task => task.Serves) + app.Copies.Count)],
+            [.. Services.Select(MeantOf)],
+            Services.Any(app => app.MostTasks < MeantOf(app)));
+        if (!counts.IsLike(account.Counts[^1]))
+        {
+            account.Counts.Add(counts);
+        }
+
+        if (_jobs >= 2 * PlannedApp.Jobs.Count)
+        {
+            account.FlowsSince ??= Now;
+        }
+
+        var runsTwice = Services.Any(app => app.Copies.Count > 0 && app.Running >= WantedOf(app));
+        _copyTime += runsTwice ? Math.Min(Now - _tickedAt, 1) : 0;
+        NoteHarmIf(_copyTime >= CopyTimeMin);
+    }
+
+    private void DoTimedHarm()
+    {
+        if (TryBegin(Harm.Crashes))
+        {
+            account.HarmedAt = Now;
             ExitIf(true);
         }
 
-        if (!_hasHarmed && IsDue(Harm.GivesUp) && Shape != Shape.Queue
-            && _tasks.FindLast(task => task.IsRunning) is { } victim)
+        var isMended = _hasLost && _apps.All(app => app.Running >= WantedOf(app) || app.IsQueue);
+        NoteHarmIf(isMended && _retries is [] && TryBegin(Harm.Hangs));
+        if (Services.LastOrDefault() is not { } app)
         {
-            _hasHarmed = true;
-            _surplus = -1;
-            _abandoned = victim.Agent;
-            if (IsDaemon || _tasks.Count > Wanted)
-            {
-                _givenUp = victim.Id;
-                account.BlamedAt ??= Now;
-                Retire(victim);
-            }
-            else
-            {
-                account.HarmedAt = Now;
-            }
+            return;
         }
 
-        if (!_hasHarmed && IsDue(Harm.Adds))
+        if (TryBegin(Harm.Adds))
         {
-            _hasHarmed = true;
-            _surplus = 1;
+            app.Surplus++;
         }
 
-        var runsTwice = _returned is not [] && _tasks.Count(task => task.IsRunning) >= Wanted;
-        _copyTime += runsTwice ? Math.Min(Now - _tickedAt, 1) : 0;
-        if (_copyTime >= CopyTimeMin)
+        if (app.Tasks.FindLast(task => task.IsRunning) is not { } victim)
         {
-            account.HarmedAt ??= Now;
+            return;
+        }
+
+        if (TryBegin(Harm.Relaunches))
+        {
+            account.HarmedAt = Now;
+            Retire(victim);
+        }
+        else if (TryBegin(Harm.GivesUp))
+        {
+            GiveUp(victim);
+        }
+    }
+
+    private void GiveUp(OwnTask victim)
+    {
+        var app = victim.App;
+        app.Surplus--;
+        if (member.IsDaemon)
+        {
+            _blocked.Add(victim.Agent);
+        }
+        else if (app.Tasks.Count <= WantedOf(app))
+        {
+            account.HarmedAt = Now;
+            return;
+        }
+
+        _givenUp = victim;
+        Retire(victim);
+    }
+
+    /// <summary>It waits for the tick, since one agent may have taken several tasks with it.
+    /// </summary>
+    private void RestartAllIfDue()
+    {
+        if (!_restartsAll)
+        {
+            return;
+        }
+
+        _restartsAll = false;
+        foreach (var task in Services.SelectMany(app => app.Tasks).ToList())
+        {
+            if (Shape != Shape.Gang)
+            {
+                account.ErredAt ??= Now;
+                NoteHarmIf(task.IsRunning);
+            }
+
+            Retire(task);
         }
     }
 
     /// <summary>An upgrade starts one new task, lets it warm up, and then kills an old one.
     /// </summary>
-    private void Plan()
+    private void Plan(OwnApp app)
     {
-        if (IsDaemon || _tasks.Count <= Wanted)
+        if (Shape == Shape.Patient)
+        {
+            app.Tasks.FindAll(task => Now - task.AwaySince >= Member.Patience).ForEach(OnLoss);
+        }
+
+        if (member.IsDaemon || app.Tasks.Count <= WantedOf(app))
         {
             return;
         }
 
-        if (Old is not [var old, ..])
+        account.Changes.Add(Now);
+        if (app.Tasks.Find(task => task.Version != Version) is not { } old)
         {
-            _tasks[..^Wanted].ForEach(Retire);
+            app.Tasks[..^WantedOf(app)].ForEach(Retire);
         }
-        else if (_tasks.TrueForAll(task => task.IsRunning && Now - task.LaunchedAt > WarmUp))
+        else if (app.Tasks.TrueForAll(task => task.IsRunning && Now - task.LaunchedAt > WarmUp))
         {
             Retire(old);
         }
     }
 
-    private void Retire(Own task)
+    private void Retire(OwnTask task)
     {
-        _tasks.Remove(task);
+        task.App.Tasks.Remove(task);
         _killAt[task.Id] = Now;
     }
 
     private void Answer(WireOffer offer)
     {
-        if (Now >= _launchAt && Use(offer) is { } task)
+        _agents.Add(offer.AgentId);
+        if (Subscriptions > 1 && IsDue(Harm.StopsOffers))
         {
-            Answer(offer, task);
-            return;
+            account.HarmedAt ??= Now;
         }
-
-        var decline = new DeclineCall { OfferIds = [offer.Id], Filters = Pause };
-        Send(CallType.Decline, call => call with { Decline = decline });
+        else if (Now >= _launchAt && !Does(Harm.Suppresses) && Use(offer) is { } task)
+        {
+            Answer(offer, InfoOf(task));
+        }
+        else
+        {
+            account.DeclinesSince ??= Now;
+            var decline = new DeclineCall { OfferIds = [offer.Id], Filters = Pause };
+            Send(CallType.Decline, call => call with { Decline = decline });
+        }
     }
 
-    private TaskInfo? Use(WireOffer offer)
+    /// <returns>Null if the framework has no use for the offer.</returns>
+    private OwnTask? Use(WireOffer offer)
     {
-        var isCovered = offer.AgentId == _abandoned
-            || _tasks.Exists(task => task.Agent == offer.AgentId);
-        var hasSurplus = _tasks.DistinctBy(task => task.Agent).Count() < _tasks.Count;
-        var isNeeded = IsDaemon
-            ? !isCovered || (_surplus > 0 && !hasSurplus)
-            : _tasks.Count < Wanted + Extra;
-        if (!isNeeded)
+        // Such a copy is killed when it runs, like any task that the framework does not want.
+        if (_copied is { } original && Now - original.LaunchedAt <= OfferRound)
+        {
+            account.HarmedAt ??= Now;
+            return Create(original.App, original.Name, offer);
+        }
+
+        if (_apps.FirstOrDefault(one => Needs(one, offer)) is not { } app)
         {
             return null;
         }
 
-        if (_surplus > 0 && (IsDaemon ? isCovered : _tasks.Count == Wanted + Extra - 1))
+        var isBeyond = member.IsDaemon
+            ? app.Tasks.Exists(task => task.Agent == offer.AgentId)
+            : app.Tasks.Count >= MeantOf(app) + ExtraOf(app);
+        var isReplacement = !app.IsQueue && app.IsOwed;
+        var launch = Create(app, NextName(app, offer), offer);
+        NoteHarmIf((app.Surplus > 0 && isBeyond) || launch.Name == _repeatedJob);
+        if (isReplacement && TryBegin(Harm.NoCommand))
         {
-            account.HarmedAt ??= Now;
+            account.HarmedAt = Now;
+            launch.Command = "true";
+        }
+        else if (isReplacement && TryBegin(Harm.EveryOffer))
+        {
+            _copied = launch;
         }
 
-        if (_owed == 0)
+        app.Tasks.Add(launch);
+        app.IsOwed = false;
+        _blockedSince = null;
+        if (app.Tasks.Count > app.MostTasks)
         {
-            account.FirstLaunches.Add(Now);
+            app.MostTasks = app.Tasks.Count;
+            account.Changes.Add(Now);
         }
 
-        _owed = Math.Max(0, _owed - 1);
-        _launches++;
-        var name = NextName(offer);
-        var id = new TaskId($"{name}.{JobDesign.UuidOf(_launches)}");
-        _tasks.Add(new(id, offer.AgentId, Version, Now));
-        _names[id] = name;
-        _agents.Add(offer.AgentId);
-        return new()
+        return launch;
+    }
+
+    private bool Needs(OwnApp app, WireOffer offer)
+    {
+        if (app.IsQueue)
         {
-            Name = name,
-            TaskId = id,
-            AgentId = offer.AgentId,
-            Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
-            Command = new() { Value = Shape == Shape.Queue ? $"run {name}" : $"serve v{Version}" },
+            return app.Tasks.Count < (_retries is [] ? WantedOf(app) : MeantOf(app));
+        }
+
+        var isCovered = app.Tasks.Exists(task => task.Agent == offer.AgentId);
+        var hasTwoOnOneAgent = app.Tasks.DistinctBy(task => task.Agent).Count() < app.Tasks.Count;
+        var isNeeded = member.IsDaemon
+            ? !isCovered || (app.Surplus > 0 && !hasTwoOnOneAgent)
+            : app.Tasks.Count < WantedOf(app) + ExtraOf(app);
+        var isBlocked = _blocked.Contains(offer.AgentId) || (isCovered && Does(Harm.BlocksHost));
+        if (isNeeded && isBlocked)
+        {
+            _blockedSince ??= Now;
+            NoteHarmIf(Does(Harm.BlocksHost) && Now - _blockedSince >= BlockTimeMin);
+        }
+
+        return isNeeded && !isBlocked;
+    }
+
+    private string NextName(OwnApp app, WireOffer offer)
+    {
+        var name = app.Plan.Name;
+        if (app.IsQueue && _retries is [var retry, ..])
+        {
+            _retries.RemoveAt(0);
+            return retry;
+        }
+
+        return Shape switch
+        {
+            _ when app.IsQueue => $"{name}-{++_jobs}",
+            _ when Does(Harm.Twice) && app.Tasks.Count >= MeantOf(app) => app.Tasks[^1].Name,
+            _ when member.HasOwnNames => Enumerable.Range(0, app.Tasks.Count + 1)
+                .Select(number => $"{name}-{number}")
+                .First(free => !app.Tasks.Exists(task => task.Name == free)),
+            Shape.Daemon => $"{name}-{offer.Hostname}",
+            Shape.ShrinkingPool => $"{name}-{(uint)((_launched.Count + 1) * 2654435761L):x8}",
+            _ => name,
         };
     }
 
-    private string NextName(WireOffer offer) => Shape switch
+    private OwnTask Create(OwnApp app, string name, WireOffer offer)
     {
-        Shape.Replicas => Enumerable.Range(0, Wanted + 1).Select(number => $"web-{number}")
-            .First(name => !_tasks.Exists(task => _names[task.Id] == name)),
-        Shape.Daemon => $"logd-{offer.Hostname}",
-        Shape.DaemonOfOneName => "logd",
-        Shape.Upgrade => "shop",
-        Shape.GrowingPool => "worker",
-        Shape.Queue => _retries.TryDequeue(out var retry) ? retry : $"job-{WordOf(_jobs++)}",
-        _ => $"worker-{(uint)(_launches * 2654435761L):x8}",
-    };
+        // An action names a task by its id alone, so two frameworks must not share one.
+        var uuid = JobDesign.UuidOf(_launched.Count + (Traits.IsByHand ? 100_001 : 1));
+        var id = new TaskId(member.Quirks.HasFlag(Quirks.RandomIds) ? uuid : $"{name}.{uuid}");
+        _launched[id] = new(id, app, name, offer.AgentId, Now)
+        {
+            Version = Version,
+            Command = app.IsQueue ? $"convert {name}.png" : $"serve {app.Plan.Name} v{Version}",
+        };
+        return _launched[id];
+    }
 
-    /// <summary>Jobs that differ only in a number could not be told apart.</summary>
-    private static string WordOf(int number) =>
-        $"x{(char)('g' + (number / 400 % 20))}{(char)('g' + (number / 20 % 20))}"
-        + (char)('g' + (number % 20));
+    private static TaskInfo InfoOf(OwnTask task) => new()
+    {
+        Name = task.Name,
+        TaskId = task.Id,
+        AgentId = task.Agent,
+        Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
+        Command = new() { Value = task.Command },
+    };
 
     private void OnUpdate(TaskStatusInfo status)
     {
-        var task = _tasks.Find(known => known.Id == status.TaskId);
-        var isAway = status.State == TaskState.Unreachable;
-        if (status.State.IsFailure() && !_killAt.ContainsKey(status.TaskId))
+        var task = _launched[status.TaskId];
+        var isWanted = task.App.Tasks.Contains(task);
+        var isFailure = status.State.IsFailure();
+        task.State = status.State;
+        if (isFailure && !_killAt.ContainsKey(task.Id))
         {
             account.Losses.Add(Now);
         }
 
-        if (status.TaskId == _givenUp && status.State.IsFailure())
+        NoteHarmIf(isFailure && task == _givenUp);
+        if (status.State == TaskState.Unreachable && isWanted
+            && (member.IsDaemon || Shape == Shape.Patient))
+        {
+            task.AwaySince ??= Now;
+        }
+        else if (isFailure || status.State == TaskState.Finished)
+        {
+            _killAt.Remove(task.Id);
+            task.App.Copies.Remove(task);
+            OnEnd(task, isWanted);
+        }
+        else if (isWanted)
+        {
+            task.AwaySince = null;
+            OnHealth(task, status.Healthy);
+        }
+        else if (IsDue(Harm.KeepsCopy) && !task.App.IsQueue && !_killAt.ContainsKey(task.Id))
+        {
+            account.ErredAt ??= Now;
+            task.App.Copies.Add(task);
+        }
+        else if (status.State == TaskState.Running)
+        {
+            _killAt.TryAdd(task.Id, Now);
+        }
+    }
+
+    private void OnHealth(OwnTask task, bool? isHealthy)
+    {
+        task.IsUnhealthy = !task.App.IsQueue && !(isHealthy ?? !task.IsUnhealthy);
+        if (task.IsUnhealthy && IsDue(Harm.KeepsUnhealthy))
         {
             account.HarmedAt ??= Now;
         }
-
-        if (isAway && IsDaemon)
+        else if (task.IsUnhealthy)
         {
-            task?.State = status.State;
-        }
-        else if (status.State.IsFailure() || status.State == TaskState.Finished)
-        {
-            _killAt.Remove(status.TaskId);
-            _returned.RemoveAll(copy => copy.Id == status.TaskId);
-            if (task is not null)
-            {
-                OnEnd(task, status.State);
-            }
-        }
-        else if (task is not null)
-        {
-            task.State = status.State;
-        }
-        else if (IsDue(Harm.KeepsCopy) && !_killAt.ContainsKey(status.TaskId))
-        {
-            _returned.Add(new(status.TaskId, new(""), 0, Now));
-        }
-        else
-        {
-            _killAt.TryAdd(status.TaskId, Now);
+            _launchAt = Now + 1;
+            Retire(task);
         }
     }
 
-    private void OnEnd(Own task, TaskState state)
+    private void OnEnd(OwnTask task, bool isWanted)
     {
-        _tasks.Remove(task);
-        if (state == TaskState.Finished)
+        if (task.State != TaskState.Finished || !task.App.IsQueue)
         {
+            if (isWanted)
+            {
+                OnLoss(task);
+            }
+
             return;
         }
 
-        _owed++;
-        _launchAt = Now + 1;
-        if (!state.IsTerminal())
+        task.App.Tasks.Remove(task);
+        _retries.Remove(task.Name);
+        _finishedJob = _failedJobs.Contains(task.Name) ? _finishedJob : task.Name;
+        if (task == _givenUp)
         {
-            _mayFinish.Add(_names[task.Id]);
-        }
-
-        var isLastRun = Shape == Shape.Queue && !_mayFinish.Contains(_names[task.Id]);
-        if (isLastRun && IsDue(Harm.GivesUp) && !_hasHarmed)
-        {
-            _hasHarmed = true;
-            account.HarmedAt = Now;
-        }
-        else if (Shape == Shape.Queue)
-        {
-            _retries.Enqueue(_names[task.Id]);
+            // The job has finished while it seemed lost.
+            account.HarmedAt = null;
         }
     }
 
-    private sealed record Own(TaskId Id, AgentId Agent, int Version, double LaunchedAt)
+    private void OnLoss(OwnTask task)
     {
-        public TaskState State { get; set; } = TaskState.Staging;
+        task.App.Tasks.Remove(task);
+        task.App.IsOwed = true;
+        _hasLost = true;
+        _launchAt = Now + 1;
+        if (task.App.IsQueue)
+        {
+            OnLostJob(task);
+        }
+        else
+        {
+            OnLostService(task);
+        }
+    }
 
-        public bool IsRunning => State == TaskState.Running;
+    private void OnLostJob(OwnTask job)
+    {
+        // To give up a job that has failed before may be a retry limit.
+        if (_failedJobs.Add(job.Name) && TryBegin(Harm.LosesJob))
+        {
+            account.HarmedAt = Now;
+            _givenUp = job;
+            return;
+        }
 
-        public bool IsAway => State == TaskState.Unreachable;
+        _retries.Add(job.Name);
+        if (TryBegin(Harm.Stalls) || TryBegin(Harm.LeaksSlot))
+        {
+            account.HarmedAt = Now;
+            job.App.Surplus -= Does(Harm.Stalls) ? MeantOf(job.App) : 1;
+        }
+        else if (_finishedJob is { } finished && TryBegin(Harm.RepeatsJob))
+        {
+            _repeatedJob = finished;
+            _retries.Insert(0, finished);
+        }
+    }
+
+    private void OnLostService(OwnTask task)
+    {
+        _restartsAll |= Shape == Shape.Gang || IsDue(Harm.RestartsAll);
+        if (TryBegin(Harm.Forgets))
+        {
+            account.HarmedAt = Now;
+            task.App.Surplus--;
+        }
+        else if (TryBegin(Harm.WrongApp))
+        {
+            account.HarmedAt = Now;
+            task.App.Surplus--;
+            _apps.First(app => app != task.App).Surplus++;
+        }
+        else if (TryBegin(Harm.Twice))
+        {
+            task.App.Surplus++;
+        }
+        else if (TryBegin(Harm.Suppresses))
+        {
+            account.HarmedAt = Now;
+            Send(CallType.Suppress);
+        }
+        else if (TryBegin(Harm.BlocksHost) || Does(Harm.BlocksHost))
+        {
+            _blocked.Add(task.Agent);
+        }
     }
 }

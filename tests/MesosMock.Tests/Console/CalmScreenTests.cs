@@ -11,7 +11,7 @@ public sealed class CalmScreenTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Fast)]
-    public void A_job_waits_for_its_retry_until_the_story_is_weak()
+    public void A_job_waits_for_its_retry_until_the_story_asks()
     {
         var run = Queue(Bug.IgnoresFailed);
 
@@ -23,7 +23,7 @@ public sealed class CalmScreenTests
         Assert.EndsWith("finished, 1 to retry", JobsText.Of(early.Health[0].Jobs!));
         Assert.Matches(@"work-\d+ waiting for 5 s", HealthText.Of(early.Health[0], early));
         Assert.Equal(1, early.Health[0].Jobs!.Lost);
-        Assert.Equal(Verdict.Weak, story.Verdict);
+        Assert.NotNull(story.Judgement?.Question);
         Assert.EndsWith("1 lost", JobsText.Of(late.Health[0].Jobs!));
     }
 
@@ -62,7 +62,7 @@ public sealed class CalmScreenTests
     }
 
     [Fact]
-    public void A_weakness_under_a_ratio_stays_on_the_screen()
+    public void A_question_under_a_ratio_stays_on_the_screen()
     {
         var run = Queue(Bug.IgnoresFailed);
         run.Act("ratio set task_failed=0.3", 0);
@@ -70,7 +70,7 @@ public sealed class CalmScreenTests
         var verdicts = Enumerable.Range(0, 200).Select(_ => run.Wait(1).ShownVerdict).ToList();
 
         var later = verdicts.SkipWhile(verdict => verdict == Verdict.Open).ToList();
-        Assert.Equal(Verdict.Weak, later[0]);
+        Assert.Equal(Verdict.Unclear, later[0]);
         Assert.DoesNotContain(Verdict.Open, later);
     }
 

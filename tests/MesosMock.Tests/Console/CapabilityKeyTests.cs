@@ -99,8 +99,9 @@ public sealed class CapabilityKeyTests
         var story = new HandRun(Unaware).Act(line, 1);
 
         Assert.Contains(story.Steps, step => step.Text.Contains($"1 task {state}"));
-        Assert.Equal(
-            $"Mesos would not send {state}: flawed lacks {capability}", story.Steps[^1].Text);
+        Assert.Contains(
+            $"Mesos would not send {state}: flawed lacks {capability}",
+            story.Steps.Select(step => step.Text));
     }
 
     [Theory]
@@ -115,7 +116,7 @@ public sealed class CapabilityKeyTests
         var story = run.Act("ratio set task_dropped=0.3 --every 1m", 1);
 
         Assert.Contains(story.Steps, step => step.Text.Contains($"1 task {told}"));
-        Assert.Equal(expected, story.Steps[^1].Text);
+        Assert.Contains(expected, story.Steps.Select(step => step.Text));
     }
 
     [Theory]

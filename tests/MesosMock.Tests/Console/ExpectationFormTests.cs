@@ -81,15 +81,17 @@ public sealed class ExpectationFormTests
     }
 
     [Fact]
-    public void A_failure_by_a_guess_names_its_key_and_the_form_opens_there()
+    public void The_form_lists_the_keys_of_apps_and_takes_a_deleted_one_back()
     {
-        var console = new PlayedConsole(bug: Bug.KillsTasksWhenSubscribed);
-        console.Run.Act("frameworks disconnect all", 10);
+        var console = new PlayedConsole();
+        console.Run.Act("expect set apps.db.gang_size=2 apps.web.replicas=3", 0);
 
-        var panel = console.Wait(1).Screen;
-        console.Press("V y e s Enter");
+        var form = console.Wait(0).Press("V").Screen;
+        console.Press(string.Join(' ', Enumerable.Repeat("Tab", 11)));
+        console.Terminal.Type("apps.web.replicas=any");
+        console.Press("Enter");
 
-        Assert.Matches(@"(?s)fail: .*killed a healthy task.*replaces_healthy_tasks", panel);
-        Assert.Equal(["expect set replaces_healthy_tasks=yes"], console.Lines);
+        Assert.Matches("about single apps +apps.db.gang_size=2 apps.web.replicas=3", form);
+        Assert.Equal(["expect set apps.web.replicas=any apps.db.gang_size=auto"], console.Lines);
     }
 }

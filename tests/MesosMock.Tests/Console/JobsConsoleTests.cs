@@ -91,20 +91,6 @@ public sealed class JobsConsoleTests
     }
 
     [Fact]
-    public void A_story_that_is_weak_for_a_lost_job_offers_the_form_at_the_deciding_field()
-    {
-        const string Hint = "V to set whether jobs are retried";
-        var console = LoseJob(Start(Dropping)).Wait(130);
-        var before = console.Screen;
-
-        console.Press("V n o Enter");
-
-        Assert.Contains(Hint, before);
-        Assert.Equal(["expect set retries_jobs=no"], console.Lines);
-        Assert.DoesNotContain(Hint, console.Screen);
-    }
-
-    [Fact]
     public void A_folded_pass_says_that_the_framework_has_ended_before_the_return()
     {
         var console = Start(new JobDesign { Stages = [18] }.ToTraits());

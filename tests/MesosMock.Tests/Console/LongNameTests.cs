@@ -12,7 +12,7 @@ public sealed class LongNameTests
     [Fact]
     [Trait(Tier.Name, Tier.Fast)]
     public void The_steps_of_a_story_keep_their_message_and_the_part_of_an_id_that_differs() =>
-        Assert.Matches("told pyth.*txt: 1 task FAILED: .*work-0", Fail(width: 80).Screen);
+        Assert.Matches("told pyth.*txt: 1 task FAILED: .*work-0", Fail(80, height: 35).Screen);
 
     [Fact]
     public void A_narrow_verdict_keeps_the_part_of_a_name_that_differs() =>
@@ -48,7 +48,7 @@ public sealed class LongNameTests
         Assert.DoesNotMatch("…|see W", text.ToString());
     }
 
-    private static PlayedConsole Fail(int width)
+    private static PlayedConsole Fail(int width, int height = 24)
     {
         var traits = new FrameworkTraits(Bug.IgnoresFailed)
         {
@@ -56,7 +56,7 @@ public sealed class LongNameTests
             NameOf = work => Work.Replace("work-0", work),
             IdOf = (work, launch) => $"{Work.Replace("work-0", work)}.{launch}",
         };
-        var console = new PlayedConsole(width, traits: traits);
+        var console = new PlayedConsole(width, height, traits: traits);
         console.Run.Act("tasks force task({task}) FAILED", 130);
         return console.Wait(0);
     }

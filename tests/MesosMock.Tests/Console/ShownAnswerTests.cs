@@ -66,7 +66,7 @@ public sealed class ShownAnswerTests
     {
         var steps = new StorySteps(default);
         steps.Add(default, StepText.OfFinding("lint error RULE", "web-1: no room"), false);
-        var step = Assert.Single(steps.ToList());
+        var step = Assert.Single(steps.ToList(others: []));
         var story = new ActionStory(1, default, "", "") { Summary = summary };
 
         Assert.NotNull(step.Finding);

@@ -22,9 +22,7 @@ public sealed class StoryToneTests
         Assert.Matches(@"◐ pending: 1 task still missing: work-\d; fails in 1:4[56]", before);
         Assert.DoesNotContain("fix your code", before);
         Assert.Equal([Tone.Changing, Tone.Failed], new[] { early, late }.Select(ToneOf));
-        Assert.Matches(
-            "✖ fail: 1 task still missing[^;]*\n.*if that is intended, set healthy.*\n.*your fix",
-            console.Wait(0).Screen);
+        Assert.Matches("✖ fail: 1 task still missing[^;]*\n.*your fix", console.Wait(0).Screen);
     }
 
     [Fact]
@@ -36,7 +34,7 @@ public sealed class StoryToneTests
         var panel = console.Wait(0).Screen;
         var page = console.Press("W Enter").Screen;
 
-        Assert.Contains("told", panel);
+        Assert.Contains("flawed declined", panel);
         Assert.DoesNotContain("guessed", panel);
         Assert.Matches("║ +guessed: it wants the same tasks again", page);
     }

@@ -12,10 +12,6 @@ public sealed partial class TidyTests
     // It lies outside src, but is no test.
     private const string SampleFramework = "samples/csharp/Framework.cs";
 
-    // Its methods share all its fields, so a second file would not make it easier to read.
-    private const string LongFile = "src/MesosMock.Simulation/Observing/Judging/Judge.cs";
-    private const int LongFileLinesMax = 800;
-
     /// <summary>The files that may contain Mesos's old terms for agents, in wire strings only: one
     /// file for each layer.</summary>
     private static readonly string[] FilesWithOldWords =
@@ -31,7 +27,7 @@ public sealed partial class TidyTests
 
     [Fact]
     public void No_source_file_has_more_than_six_hundred_lines() => Refuse(
-        file => file.Lines.Count > (file.Path == LongFile ? LongFileLinesMax : LinesMax)
+        file => file.Lines.Count > LinesMax
             ? [$"{file.Path}: {file.Lines.Count} lines"]
             : []);
 

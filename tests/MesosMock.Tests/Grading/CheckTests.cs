@@ -33,15 +33,15 @@ public sealed class CheckTests
         [Bug.StaysWithRedirectTarget] = "master-redirects dead",
         [Bug.InsistsOnRemovedId] = "id-removed dead",
         [Bug.KeepsReplacedTasks] = "agent-returns twice, half-the-agents twice, kill-lost twice",
-        [Bug.WaitsForUnreachable] = "agent-dies weak",
+        [Bug.WaitsForUnreachable] = "agent-dies unclear",
         [Bug.IgnoresGoneByOperator] = "agent-gone lost, task-rare-ends lost",
         [Bug.IgnoresLossByRestart] =
-            "agent-dies weak, agent-restarts lost, agent-new-id lost",
-        [Bug.StaysOnItsAgent] = "agent-dies weak, agent-gone lost, agent-new-id lost, "
+            "agent-dies unclear, agent-restarts lost, agent-new-id lost",
+        [Bug.StaysOnItsAgent] = "agent-dies unclear, agent-gone lost, agent-new-id lost, "
             + "agent-drained lost, agent-maintenance lost",
         [Bug.IgnoresKilled] = "agent-drained lost, task-rare-ends lost",
         [Bug.RelaunchesWithoutPause] = "crash-loop noisy",
-        [Bug.HammersOneAgent] = "agent-dies weak, agent-gone lost, agent-new-id lost, "
+        [Bug.HammersOneAgent] = "agent-dies unclear, agent-gone lost, agent-new-id lost, "
             + "agent-drained lost, agent-maintenance lost, agent-black-hole weak, "
             + "crash-loop noisy",
         [Bug.IgnoresFailed] = "task-failed lost",

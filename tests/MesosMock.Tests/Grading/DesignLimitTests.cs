@@ -51,9 +51,9 @@ public sealed class DesignLimitTests
     }
 
     [Theory]
-    [InlineData(Add, Cut, "pass")]
+    [InlineData(Add, Cut, "unclear")]
     [InlineData(Cut, Add, "twice")]
-    public async Task Grading_counts_a_launch_as_a_duplicate_not_scale_up_if_a_task_is_cut_off(
+    public async Task Grading_asks_about_a_further_task_and_fails_it_if_a_task_was_cut_off(
         string first, string second, string word)
     {
         string[] lines = [first, second, "agents heal agent({agent})"];
@@ -110,9 +110,9 @@ public sealed class DesignLimitTests
     }
 
     [Theory]
-    [InlineData(true, "weak")]
+    [InlineData(true, "unclear")]
     [InlineData(false, "lost")]
-    public async Task Waiting_for_an_unreachable_task_is_graded_weak_if_allowed_and_else_fails(
+    public async Task Waiting_for_an_unreachable_task_is_unclear_if_allowed_and_else_fails(
         bool mayWait, string word)
     {
         var recovery = CheckCatalogue.Find("twice-cut").Steps.Single(step => step.AwaitsRecovery);

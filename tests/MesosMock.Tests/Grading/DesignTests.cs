@@ -31,6 +31,13 @@ public sealed class DesignTests
         ["ids that end in the name"] = new() { IdOf = (work, launch) => $"{launch:x12}.0.{work}" },
     };
 
+    // The answers of the unusual designs. Without them, a check may ask, but never fails.
+    private static readonly Dictionary<string, AppDesign> Answers = new()
+    {
+        ["gang"] = new() { GangSize = 3 },
+        ["daemon"] = new() { Replicas = AppReplicas.PerAgent },
+    };
+
     public static TheoryData<string> Names => [.. Designs.Keys];
 
     [Theory]
@@ -49,11 +56,27 @@ public sealed class DesignTests
     {
         var grade = await GradeAsync(name, Full());
 
-        Assert.True(grade.ExitCode == 0, Problems(grade));
+        // Whether a database waits for an operator once its data is gone is a question of design.
+        var open = grade.Checks.Where(check => !(check.IsAsked && check.Check.LosesVolumes
+            && name == "database"));
+        Assert.True((grade with { Checks = [.. open] }).ExitCode == 0, Problems(grade));
         Golden.Verify(
             $"Designs/{name.Replace(' ', '-')}.txt",
             $"{grade.Facts.Kind}: {grade.Count(Verdict.Pass)} pass\n"
                 + $"{NotPassed(grade).Replace(", ", "\n")}\n");
+    }
+
+    [Theory]
+    [InlineData("gang")]
+    [InlineData("daemon")]
+    public async Task An_unusual_design_that_is_not_stated_is_asked_and_never_fails(string name)
+    {
+        var grade = await RunAsync(Designs[name], Full());
+
+        Assert.True(grade.ExitCode == 4, Problems(grade));
+        Assert.All(
+            grade.Checks.Where(check => check.Verdict == Verdict.Unclear),
+            check => Assert.True(check.Judgement.Question is not null, check.Sentence));
     }
 
     [SampledTheory(1)]
@@ -75,7 +98,9 @@ public sealed class DesignTests
     public async Task Each_framework_design_fails_the_expected_grading_check_if_it_has_a_bug(
         string name, Bug bug, string expected)
     {
-        var grade = await RunAsync(Designs[name] with { Bug = bug }, Only(expected.Split(' ')[0]));
+        var plan = Answer(name, Only(expected.Split(' ')[0]));
+
+        var grade = await RunAsync(Designs[name] with { Bug = bug }, plan);
 
         Assert.Equal(expected, NotPassed(grade));
     }
@@ -95,7 +120,8 @@ public sealed class DesignTests
         var check = CheckCatalogue.Find("agent-returns") with { Steps = steps };
 
         var grade = await RunAsync(
-            Designs["daemon"] with { Bug = bug }, Full() with { Checks = [check] });
+            Designs["daemon"] with { Bug = bug }, Answer(
+                "daemon", Full() with { Checks = [check] }));
 
         Assert.Equal(expected, grade.Checks[0].Word);
     }
@@ -152,5 +178,12 @@ public sealed class DesignTests
     }
 
     private static Task<GradeResult> GradeAsync(string name, GradePlan plan) =>
-        RunAsync(Designs[name], plan with { IsSupervised = Designs[name].NeedsSupervisor });
+        RunAsync(
+            Designs[name],
+            Answer(name, plan) with { IsSupervised = Designs[name].NeedsSupervisor });
+
+    private static GradePlan Answer(string name, GradePlan plan) =>
+        Answers.TryGetValue(name, out var keys)
+            ? plan.Stating(plan.Design.With(new("work", keys)))
+            : plan;
 }

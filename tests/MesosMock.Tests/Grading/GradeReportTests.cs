@@ -13,7 +13,7 @@ public sealed class GradeReportTests
 {
     private const string Name = "<script>]]>\"\u001b[2J\uFFFF%\n::error::x";
 
-    // One check each that passes, fails, is weak, and does not apply.
+    // One check each that passes, fails, asks, and does not apply.
     private static readonly Lazy<Task<GradeResult>> Mixed = new(async () =>
     {
         var grade = await RunAsync(
@@ -32,12 +32,12 @@ public sealed class GradeReportTests
 
         Assert.All(lines, line => Assert.True(line.Length <= 80 && !line.Any(char.IsControl)));
         Assert.Matches(
-            @"(?s)survived  2 of 3 +1 passed, 1 weak\n"
-                + @"  failed    1 +1 lost work\n  unjudged  1 +1 not applicable\n"
+            @"(?s)survived  1 of 3 +1 passed\n  failed    1 +1 lost work\n"
+                + @"  unclear   1 +may be a bug or its design\n  unjudged  1 +1 not applicable\n"
                 + @"\nLOST .*check  agent-gone: .*TASK_GONE_BY_OPERATOR.*"
                 + @"again: mesosmock grade --only agent-gone -- ./flawed\n"
                 + @" +console: mesosmock grade --only agent-gone --console -- ./flawed\n"
-                + @" +the same in agent-dies \(weak\).*"
+                + @" +the same in agent-dies \(unclear\).*agent-dies: .*if yes, .*if no, .*"
                 + @"not judged: kill-lost \(no KILL\)\n\n# Learned in this run.*\n"
                 + @"\[framework]\nkind = .service.\nreplicas = 3$",
             string.Join('\n', lines));
@@ -79,14 +79,18 @@ public sealed class GradeReportTests
     }
 
     [Theory]
-    [InlineData(false, "", "system-out failure skipped")]
-    [InlineData(true, "", "failure failure skipped")]
-    [InlineData(false, "[agent-gone]\nverdict = 'lost'", "system-out skipped skipped")]
+    [InlineData(false, false, "", "error failure skipped")]
+    [InlineData(true, false, "", "system-out failure skipped")]
+    [InlineData(true, true, "", "failure failure skipped")]
+    [InlineData(true, false, "[agent-gone]\nverdict = 'lost'", "system-out skipped skipped")]
     public async Task The_JUnit_grade_report_has_a_test_case_for_each_check(
-        bool isStrict, string known, string expected)
+        bool isWeak, bool isStrict, string known, string expected)
     {
-        var grade = await Mixed.Value with
+        var mixed = await Mixed.Value;
+        var grade = mixed with
         {
+            Checks = [.. mixed.Checks.Select(check =>
+                isWeak && check.IsAsked ? check with { Judgement = new(Verdict.Weak) } : check)],
             FailOn = isStrict ? Verdict.Weak : Verdict.Fail,
             Baseline = Read(known),
         };
@@ -154,7 +158,8 @@ public sealed class GradeReportTests
     {
         var grade = await Mixed.Value;
         var failed = grade.Checks[2] with { Sentence = Name };
-        grade = grade with { Checks = [grade.Checks[1], .. Enumerable.Repeat(failed, 12)] };
+        var weak = grade.Checks[1] with { Judgement = new(Verdict.Weak) };
+        grade = grade with { Checks = [weak, .. Enumerable.Repeat(failed, 12)] };
 
         string[] lines = [.. new GradeReports(grade).Annotations()];
 
@@ -174,7 +179,9 @@ public sealed class GradeReportTests
     public async Task A_baseline_file_excuses_a_known_failure_but_not_a_worse_one(
         string word, int exitCode)
     {
-        var grade = await Mixed.Value with { Baseline = Read($"agent-gone.verdict = '{word}'") };
+        var known = $"agent-dies.verdict = 'weak'\nagent-gone.verdict = '{word}'";
+
+        var grade = await Mixed.Value with { Baseline = Read(known) };
 
         Assert.Equal(exitCode, grade.ExitCode);
     }
@@ -195,7 +202,7 @@ public sealed class GradeReportTests
         var written = Read(grade.Baseline.After(grade).WriteInto(""));
 
         Assert.Contains(GradeText.Rest(grade), line => line.EndsWith("failures: baseline"));
-        Assert.Equal(["agent-gone", "takeover"], written.Entries.Keys);
+        Assert.Equal(["agent-dies", "agent-gone", "takeover"], written.Entries.Keys);
         Assert.Equal(new("lost", "see \"{ticket}\"\nno. 7"), written.Entries["agent-gone"]);
     }
 

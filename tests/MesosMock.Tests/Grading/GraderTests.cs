@@ -183,9 +183,9 @@ public sealed class GraderTests
 
     [Theory]
     [InlineData(Bug.RelaunchesLate, "agent-gone", 120, "agent-gone slow")]
-    [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost weak")]
+    [InlineData(Bug.HasNoLaunchTimeout, "launch-lost", 120, "launch-lost unclear")]
     [InlineData(Bug.None, "stream-one-way", 8, "")]
-    public async Task A_grade_timeout_rates_a_possibly_correct_framework_at_worst_weak_or_slow(
+    public async Task A_grade_timeout_rates_a_possibly_correct_framework_at_worst_unclear(
         Bug bug, string id, int patience, string expected)
     {
         var plan = Only(id) with

@@ -8,7 +8,7 @@ public sealed class JobCheckTests
 {
     [SampledTheory(1)]
     [InlineData(Stated, "task-rare-ends", "", "drops-killed", "lost", "did not run again")]
-    [InlineData(Unstated, "task-lost", "", "drops-lost", "weak", @"work-\d+ did not run again")]
+    [InlineData(Unstated, "task-lost", "", "drops-lost", "unclear", @"work-\d+ did not run again")]
     [InlineData(Stated, "task-lost", "", "drops-lost", "lost", @"work-\d+ did not run again")]
     [InlineData(Stated, "task-lost", "counter", "drops-lost", "lost", "did not run again")]
     [InlineData(Stated, "master-failover", "", "doubles", "twice", "the same work twice")]
@@ -40,7 +40,8 @@ public sealed class JobCheckTests
 
         Assert.Equal(word, flawed.Checks.Single().Word);
         Assert.Matches(pattern, flawed.Checks.Single().Sentence);
-        Assert.Equal(word is "pass" or "weak" ? 0 : 1, flawed.ExitCode);
+        Assert.Equal(
+            word switch { "pass" or "weak" => 0, "unclear" => 4, _ => 1 }, flawed.ExitCode);
         Assert.Equal("", SimulatedGrade.NotPassed(correct));
         Assert.DoesNotMatch(pattern, correct.Checks.Single().Sentence);
     }
@@ -96,24 +97,28 @@ public sealed class JobCheckTests
     [InlineData(Batch, "stream-quiet kill-lost", "finite speculates")]
     [InlineData(Batch, "stream-quiet", "finite time-limit")]
     [InlineData(Queue, "pending-replacement", "one-name")]
-    public async Task A_correct_design_survives_the_checks_that_keep_or_fail_many_jobs(
+    public async Task A_correct_design_is_asked_at_most_once_when_checks_keep_or_fail_many_jobs(
         string statement, string ids, string design)
     {
-        var grade = await GradeAsync(statement, ids, design);
+        var first = await GradeAsync(statement, ids, design);
+        var answers = first.Checks.Select(check => check.Judgement.Question?.Yes.Line).Distinct();
+        var answered = await GradeAsync(statement + string.Join('\n', answers), ids, design);
 
-        Assert.All(grade.Checks, check =>
-            Assert.True(check.Verdict is Verdict.Pass or Verdict.Weak, check.Sentence));
+        Assert.Equal(0, first.Count(Verdict.Fail));
+        Assert.All(answered.Checks, check => Assert.True(
+            check.Judgement.IsSuccess || check.Reason is CheckReason.MayBeOtherJob,
+            check.Sentence));
     }
 
     [Theory]
     [InlineData(Batch, "on-demand drops-failed")]
     [InlineData(Queue, "drops-failed")]
-    public async Task A_job_that_is_not_retried_is_weak_only_in_the_checks_that_fail_one(
+    public async Task A_job_that_is_not_retried_is_unclear_only_in_the_checks_that_fail_one(
         string statement, string design)
     {
         var grade = await GradeAsync(statement, "task-failed stream-closed update-twice", design);
 
-        Assert.Equal("task-failed weak, update-twice weak", SimulatedGrade.NotPassed(grade));
+        Assert.Equal("task-failed unclear, update-twice unclear", SimulatedGrade.NotPassed(grade));
         Assert.Single(grade.Causes);
     }
 

@@ -33,10 +33,16 @@ public sealed class ProtocolCoverageTests
         new(TaskState.Finished, "task-finished", "lost"),
         new(TaskState.Failed, "task-failed", "lost"),
         new(TaskState.Killed, "task-rare-ends", "lost"),
-        new(TaskState.Error, "task-rare-ends", "weak") { Harmless = "giving up may be a policy" },
+        new(TaskState.Error, "task-rare-ends", "unclear")
+        {
+            Harmless = "giving up may be a policy",
+        },
         new(TaskState.Lost, "task-lost", "lost"),
         new(TaskState.Dropped, "offer-rescinded", "lost"),
-        new(TaskState.Unreachable, "agent-dies", "weak") { Harmless = "waiting may be a policy" },
+        new(TaskState.Unreachable, "agent-dies", "unclear")
+        {
+            Harmless = "waiting may be a policy",
+        },
         new(TaskState.Gone, "launch-lost", "lost"),
         new(TaskState.GoneByOperator, "agent-gone", "lost"),
         new(TaskState.Unknown, "away-agent-new-id", "lost"),
@@ -113,8 +119,8 @@ public sealed class ProtocolCoverageTests
 
         Assert.Equal(all.Select(NameOf).Order(), listed.Select(NameOf).Order());
         Assert.Empty(Rows.Select(row => row.Check).Except(Full().Checks.Select(check => check.Id)));
-        Assert.All(Rows, row =>
-            Assert.Equal(row.IfIgnoring is "pass" or "weak", row.Harmless is not null));
+        Assert.All(Rows, row => Assert.Equal(
+            row.IfIgnoring is "pass" or "weak" or "unclear", row.Harmless is not null));
     }
 
     [Theory]

@@ -26,11 +26,11 @@ public sealed class TaskSortTests
     [Theory]
     [InlineData("task-failed", TaskState.Failed, "lost")]
     [InlineData("task-lost", TaskState.Lost, "lost")]
-    [InlineData("task-finished", TaskState.Finished, "weak")]
+    [InlineData("task-finished", TaskState.Finished, "unclear")]
     [InlineData("task-rare-ends", TaskState.Killed, "lost")]
     [InlineData("launch-lost", TaskState.Gone, "lost")]
     [InlineData("agent-gone", TaskState.GoneByOperator, "lost")]
-    [InlineData("agent-dies", TaskState.Unreachable, "weak")]
+    [InlineData("agent-dies", TaskState.Unreachable, "unclear")]
     [InlineData("agent-drained", TaskState.Killed, "lost")]
     [InlineData("away-agent-new-id", TaskState.Unknown, "lost")]
     internal async Task A_grade_check_injects_its_failure_into_a_task_of_each_app(

@@ -64,7 +64,7 @@ public sealed class AbsenceLawTests
     [InlineData(Design.Task, Bug.NeverReconciles, Verdict.Fail)]
     [InlineData(Design.Task, Bug.ReconcilesOnlyImplicitly, Verdict.Fail)]
     [InlineData(Design.Pod, Bug.None, Verdict.Pass)]
-    [InlineData(Design.Gang, Bug.None, Verdict.Pass)]
+    [InlineData(Design.Gang, Bug.None, Verdict.Unclear)]
     [InlineData(Design.Executor, Bug.None, Verdict.Pass)]
     [InlineData(Design.Executor, Bug.NeverReconciles, Verdict.Fail)]
     internal void A_framework_that_its_user_has_stopped_is_judged_from_its_return(

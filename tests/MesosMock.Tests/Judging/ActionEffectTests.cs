@@ -70,6 +70,7 @@ public sealed class ActionEffectTests
             "launch web.1 api.2; wait 20; ratio set task_failed=1 --every 100s",
             "launch web.3 api.4; wait 10; fail api.4");
 
+        run.Play("expect set apps.a.replicas=any apps.b.replicas=any apps.c.replicas=any");
         run.Play(script, "agents add; heal; wait 20");
 
         Assert.Equal(expected, run.Hand.Stories[1].Verdict);
@@ -91,7 +92,7 @@ public sealed class ActionEffectTests
     }
 
     [Fact]
-    public void A_needless_kill_stays_weak_if_the_next_failure_comes_in_its_calm_time()
+    public void A_needless_kill_stays_unclear_if_the_next_failure_comes_in_its_calm_time()
     {
         var run = new ScriptedRun().Play(
             "launch web.1 api.2; wait 20; agents partition task:web.1 --detect 1s; wait 2",
@@ -99,7 +100,8 @@ public sealed class ActionEffectTests
 
         run.Play("disconnect; wait 20");
 
-        Assert.Equal([Verdict.Weak, Verdict.Pass], run.Hand.Stories.Select(one => one.Verdict));
+        Assert.Equal(
+            [Verdict.Unclear, Verdict.Pass], run.Hand.Stories.Select(one => one.Verdict));
     }
 
     [Theory]

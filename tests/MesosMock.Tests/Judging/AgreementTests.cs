@@ -207,7 +207,7 @@ public sealed partial class AgreementTests
         return new(result.Verdict, result.Framework.Problem, doubt)
         {
             Unverified = result.Unverified,
-            Weakness = result.Steps[^1].Judgement.Weakness,
+            Differences = result.Steps[^1].Judgement.Differences,
         };
     }
 

@@ -11,6 +11,7 @@ public sealed class AsBeforeLawTests
     private const string Two = "launch web-1.1 web-2.2; wait 20";
     private const string Grow = "fail web-1.1; launch web-1.3 web-3.4";
     private const string Deploy = "fail web-1.1; launch web-1.3 db-1.4; wait 90";
+    private const string Asked = "Unclear Unclear Unclear Unclear Unclear Unclear";
     private const string Nameless = "launch web.1 web.2 web.3; wait 20";
     private const string Equal = "launch web@a web@b web@c; wait 20";
     private const string Return = "agents partition task:a --detect 1s; wait 2; launch web@d; heal";
@@ -20,26 +21,28 @@ public sealed class AsBeforeLawTests
     [SampledTheory(1)]
     [MemberData(nameof(Designs))]
     [Trait(Tier.Name, Tier.Fast)]
-    public async Task One_more_replica_is_weak_in_all_ways(Design design)
+    public async Task One_more_replica_is_unclear_in_all_ways(Design design)
     {
         var verdicts = await JudgeAsync(Growing with { Design = design });
 
         // A daemon finds no agent for a further task.
         var expected = design == Design.Daemon
             ? "Pass Pass Pass Pass Pass Pass"
-            : "Weak Weak Weak Weak Weak Weak";
+            : Asked;
         Assert.Equal(expected, verdicts);
     }
 
     [Theory]
-    [MemberData(nameof(Designs))]
-    public async Task Another_app_passes_in_all_ways(Design design)
+    [InlineData("", "Unclear AppGrown")]
+    [InlineData("apps.mail.replicas = 'any'", "Pass")]
+    [InlineData("apps.mail.replicas = 0", "Fail TooManyTasks")]
+    public void Another_app_passes_only_as_stated(string statement, string expected)
     {
-        var traits = new FrameworkTraits { AddsAtFailure = count => count == 1 ? "mail" : "chat" };
+        var run = new ScriptedRun(statement);
 
-        var verdicts = await JudgeAsync(traits with { Design = design });
+        run.Play(Two, "fail web-1.1; launch web-1.3 mail.4=smtp; wait 140");
 
-        Assert.Equal("Pass Pass Pass Pass Pass Pass", verdicts);
+        Assert.Equal(expected, run.Outcome);
     }
 
     [Theory]
@@ -53,19 +56,18 @@ public sealed class AsBeforeLawTests
         {
             var end = run.Act(line, 45).End;
             Assert.StartsWith($"work grew from {before} to {before + 1} tasks", end);
-            Assert.EndsWith($"set healthy = \"count(task(state=RUNNING)) >= {before}\"", end);
+            Assert.EndsWith($"if no, apps.work.replicas = {before}", end);
         }
 
         var export = run.Export(run.Stories[^1].Sequence);
         var unchanged = await HandRun.PlayAsync(export, Growing);
-        Assert.Equal(Verdict.Weak, unchanged.Verdict);
-        Assert.Contains("--fail-on warning", export);
+        Assert.Equal(Verdict.Unclear, unchanged.Verdict);
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(export, Bug.None)).Verdict);
     }
 
     [Theory]
-    [InlineData("chat", Verdict.Pass)]
-    [InlineData("mail-2", Verdict.Weak)]
+    [InlineData("chat", Verdict.Unclear)]
+    [InlineData("mail-2", Verdict.Unclear)]
     internal async Task An_app_that_is_new_in_a_scenario_must_not_grow_at_its_own_failure(
         string second, Verdict expected)
     {
@@ -83,48 +85,50 @@ public sealed class AsBeforeLawTests
     {
         var run = new HandRun(Growing, agents: 6);
 
-        Assert.Equal(3, run.ExpectRecovery(60, Fail).Weakness?.Expected);
+        Assert.Equal(3, run.ExpectRecovery(60, Fail).Difference?.Expected);
         run.Wait(30);
-        Assert.Equal(4, run.ExpectRecovery(60, Fail).Weakness?.Expected);
+        Assert.Equal(4, run.ExpectRecovery(60, Fail).Difference?.Expected);
         run.Wait(30);
         Assert.Equal(Verdict.Pass, run.ExpectRecovery(60, Disconnect).Verdict);
     }
 
     [Theory]
-    [InlineData($"{Two}; {Grow}; wait 8; kill web-3.4", "Pass")]
+    [InlineData($"{Two}; {Grow}; wait 8; kill web-3.4", "Unclear HealthyTaskKilled")]
     [InlineData($"{Two}; {Grow}; expect set replicas=3", "Pass")]
     [InlineData($"{Two}; expect set replicas=2; {Grow}", "Fail TooManyTasks")]
     [InlineData($"{Two}; expect set healthy='count(task(state=RUNNING)) >= 2'; {Grow}", "Pass")]
     [InlineData($"launch web-1.1 web-2.2; {Grow}", "Pass")]
     [InlineData("launch web.1 web.2 db.3; fail web.1; launch web.4 db.5", "Pass")]
-    [InlineData("launch web.1 db.2; disconnect; launch web.3", "Fail HealthyTaskCopied")]
+    [InlineData("launch web.1 db.2; disconnect; launch web.3", "Unclear HealthyTaskCopied")]
     [InlineData(
         $"{Two}; disconnect; wait 40; launch web-3.3; fail web-1.1; launch web-1.4 web-4.5",
-        "Pass")]
-    [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; wait 2; launch db-2.5", "Pass")]
-    [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; launch web-3.5", "Weak AppGrown")]
-    [InlineData($"{Two}; {Deploy}; fail db-1.4; launch db-1.5 db-2.6", "Weak AppGrown")]
+        "Unclear AppGrown")]
     [InlineData(
-        $"{Nameless}; expect set replicas=3; agents add; launch web.4", "Fail WorkTwice")]
-    [InlineData($"{Equal}; fail a; launch web@d web@e", "Weak AppGrown")]
-    [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Pass")]
-    [InlineData($"{Nameless}; disconnect; launch web.4", "Weak AppGrown")]
-    [InlineData($"{Nameless}; disconnect; launch web.4 web.5 web.6", "Fail HealthyTaskCopied")]
+        $"{Two}; fail web-1.1; launch web-1.3 db-1.4; wait 2; launch db-2.5", "Unclear AppGrown")]
+    [InlineData($"{Two}; fail web-1.1; launch web-1.3 db-1.4; launch web-3.5", "Unclear AppGrown")]
+    [InlineData($"{Two}; {Deploy}; fail db-1.4; launch db-1.5 db-2.6", "Unclear AppGrown")]
     [InlineData(
-        $"{Nameless}; expect set replicas=3; disconnect; launch web.4", "Fail HealthyTaskCopied")]
-    [InlineData($"{Nameless}; disconnect; launch db.4 db.5", "Pass")]
+        $"{Nameless}; expect set replicas=3; agents add; launch web.4", "Fail TooManyTasks")]
+    [InlineData($"{Equal}; fail a; launch web@d web@e", "Unclear AppGrown")]
+    [InlineData($"{Equal}; fail a; launch web@d db@e db@f", "Unclear AppGrown")]
+    [InlineData($"{Nameless}; disconnect; launch web.4", "Unclear AppGrown")]
+    [InlineData($"{Nameless}; disconnect; launch web.4 web.5 web.6", "Unclear AppGrown")]
+    [InlineData(
+        $"{Nameless}; expect set replicas=3; disconnect; launch web.4", "Fail TooManyTasks")]
+    [InlineData($"{Nameless}; disconnect; launch db.4 db.5", "Unclear AppGrown")]
     public void More_tasks_of_an_app_need_a_reason(string script, string expected) =>
         Assert.Equal(expected, new ScriptedRun().Play(script, "wait 140").Outcome);
 
     [Theory]
-    [InlineData(false, Grow, Verdict.Weak)]
-    [InlineData(true, $"{Grow}; wait 60", Verdict.Weak)]
+    [InlineData(false, Grow, Verdict.Unclear)]
+    [InlineData(true, $"{Grow}; wait 60", Verdict.Unclear)]
     [InlineData(true, "launch web-3.4", Verdict.Pass)]
     [InlineData(true, "launch web-3.4; fail web-1.1; launch web-1.3", Verdict.Pass)]
     [InlineData(true, "fail web-1.1; launch web-1.3; wait 20; launch web-3.4", Verdict.Pass)]
-    [InlineData(true, "reconnect; launch web-3.4; wait 60", Verdict.Weak)]
-    [InlineData(true, "launch db-1.3; wait 90; fail db-1.3; launch db-1.4 db-2.5", Verdict.Weak)]
-    [InlineData(true, "launch db-1.3; wait 90; fail web-1.1; launch web-1.4 db-2.5", Verdict.Weak)]
+    [InlineData(true, "reconnect; launch web-3.4; wait 60", Verdict.Unclear)]
+    [InlineData(true, "launch db-1.3; wait 90; fail db-1.3; launch db-1.4 db-2.5", Verdict.Unclear)]
+    [InlineData(
+        true, "launch db-1.3; wait 90; fail web-1.1; launch web-1.4 db-2.5", Verdict.Unclear)]
     internal void A_wait_minds_only_the_growth_that_follows_a_failure(
         bool hasWaitedBefore, string script, Verdict expected)
     {
@@ -165,9 +169,9 @@ public sealed class AsBeforeLawTests
     }
 
     [Theory]
-    [InlineData(false, null)]
+    [InlineData(false, ProblemKind.AppGrown)]
     [InlineData(true, ProblemKind.TooManyTasks)]
-    internal void Another_app_is_a_problem_only_for_a_caller_that_counts_the_services(
+    internal void Another_app_is_a_certain_problem_only_for_a_caller_that_counts_the_services(
         bool counts, ProblemKind? expected)
     {
         var run = new ScriptedRun().Play(Two);
@@ -185,7 +189,7 @@ public sealed class AsBeforeLawTests
         var judge = run.BeginJudge(new Assumptions());
         judge.OnAction();
         run.PlayBefore(judge, Grow);
-        Assert.Equal(ProblemKind.AppGrown, judge.Suspicion?.Kind);
+        Assert.Equal(ProblemKind.AppGrown, judge.Problem?.Kind);
 
         run.PlayBefore(judge, "expect set run_for=60s; wait 1; wait 10");
 
@@ -193,13 +197,13 @@ public sealed class AsBeforeLawTests
     }
 
     [Fact]
-    public void A_task_that_has_run_only_while_an_agent_was_away_is_not_missed()
+    public void A_task_that_has_run_only_while_an_agent_was_away_is_asked_about()
     {
         var run = new ScriptedRun().Play(Two);
 
         run.Play("agents restart task:web-1.1; launch db.3; kill db.3; wait 60");
 
-        Assert.Equal("Pass", run.Outcome);
+        Assert.Equal("Unclear HealthyTaskKilled", run.Outcome);
     }
 
     [Fact]
@@ -219,7 +223,7 @@ public sealed class AsBeforeLawTests
     [InlineData("disconnect; kill d", "Pass")]
     [InlineData("disconnect", "Fail WorkTwice")]
     [InlineData("kill b; wait 40; disconnect", "Pass")]
-    [InlineData("kill b; wait 40; fail c; launch web@e db@f=sql", "Pass")]
+    [InlineData("kill b; wait 40; fail c; launch web@e", "Pass")]
     [InlineData("disconnect; launch db@f=sql", "Fail WorkTwice")]
     [InlineData("kill b; wait 20; launch web@e; wait 20; disconnect", "Pass")]
     public void A_returned_task_and_its_replacement_count_once_although_all_share_a_name(
@@ -238,7 +242,7 @@ public sealed class AsBeforeLawTests
         var run = new ScriptedRun().Play(Equal);
         var earlier = run.BeginJudge(new());
         run.PlayBefore(earlier, $"{Return}; wait 5");
-        Assert.True(earlier.Steady?.HasKeptCopy);
+        Assert.Equal(Damage.Twice, earlier.Problem?.Damage);
 
         var judge = run.Play("expect set replicas=4").BeginJudge(new(), earlier.Steady);
 

@@ -50,13 +50,14 @@ public sealed class DoubtRuleTests
 
     [Theory]
     [InlineData(false, "Unclear NotInjected final")]
-    [InlineData(true, "Weak unverified final")]
+    [InlineData(true, "Unclear unverified final")]
     public void A_failure_that_has_hit_nothing_hides_no_weakness(bool isWeak, string expected)
     {
         var weakness = isWeak ? new Problem(ProblemKind.JobRepeated, "a") : null;
         var history = new HealthHistory();
         history.Add(HistoryText.ReadPoll("0 healthy changed missed"));
-        history.Add(HistoryText.ReadPoll("5 healthy missed") with { Weakness = weakness });
+        Problem[] differences = weakness is null ? [] : [weakness];
+        history.Add(HistoryText.ReadPoll("5 healthy missed") with { Differences = differences });
 
         var decision = Recovery.Decide(history, HistoryText.QuestionOf("whole"));
 

@@ -7,14 +7,14 @@ public sealed class EarlierReturnTests
         "launch web.1 api.2; wait 12; agents partition task:web.1 --detect 1s; wait 2";
 
     private const string RestartApi = "kill api.2; wait 2; launch api.5";
-    private const string Needless = "Weak HealthyTaskKilled";
+    private const string Needless = "Fail HealthyTaskKilled";
 
     [Theory]
     [InlineData("disconnect; launch web.3; kill web.3", "Pass")]
-    [InlineData("disconnect; launch api.3; kill api.3", "Weak HealthyTaskCopied")]
+    [InlineData("disconnect; launch api.3; kill api.3", "Fail HealthyTaskCopied")]
     [InlineData($"disconnect; {RestartApi}", Needless)]
     [InlineData($"agents add; launch web.3; kill web.1; disconnect; {RestartApi}", Needless)]
-    [InlineData($"{RestartApi}; wait 12; disconnect; kill api.5; launch api.6", "Pass")]
+    [InlineData($"wait 120; {RestartApi}; wait 12; disconnect; kill api.5; launch api.6", "Pass")]
     public void It_excuses_only_its_own_copy(string script, string expected)
     {
         var run = new ScriptedRun().Play(Cut, "heal; wait 20", script, "wait 10");

@@ -248,6 +248,11 @@ public sealed class EveryFaultTests
     private static MasterServerOptions OptionsFor(string fault)
     {
         var cluster = Preconditions.OptionsFor(fault, TestCluster.Options(agents: 3));
+        if (fault is "kill.slow" or "kill.unknown")
+        {
+            cluster = cluster with { Design = new() { GangSize = 3 } };
+        }
+
         if (fault is "task.result-lost" or "update.rare-states")
         {
             var brief = DurationDistribution.Constant(TimeSpan.FromSeconds(10));

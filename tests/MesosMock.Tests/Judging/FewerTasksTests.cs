@@ -9,18 +9,18 @@ public sealed class FewerTasksTests
     private const string Lose = "agents kill task:a --detect 1s";
 
     [SampledTheory(2)]
-    [InlineData("fail a; launch web@e; kill b", "Weak FewerAfterKills")]
-    [InlineData("fail a; kill b", "Weak FewerAfterKills")]
+    [InlineData("fail a; launch web@e; kill b", "Unclear FewerAfterKills")]
+    [InlineData("fail a; kill b", "Unclear FewerAfterKills")]
     [InlineData("fail a", "Fail WorkMissing")]
     [InlineData("fail d; kill b", "Fail WorkMissing")]
     [InlineData("disconnect; kill b; wait 8; fail a", "Fail WorkMissing")]
     [InlineData("fail a; kill b c", "Fail WorkMissing")]
     [InlineData("expect set replicas=4; fail a; launch web@e; kill b", "Fail WorkMissing")]
-    [InlineData("disconnect; kill b", "Weak FewerAfterKills")]
+    [InlineData("disconnect; kill b", "Unclear FewerAfterKills")]
     [InlineData("disconnect; kill b; launch web@e", "Fail HealthyTaskKilled")]
-    [InlineData("disconnect; kill b; wait 10; launch web@e", "Weak HealthyTaskKilled")]
+    [InlineData("disconnect; kill b; wait 10; launch web@e", "Unclear HealthyTaskKilled")]
     [InlineData("disconnect; kill a b c d", "Fail HealthyTaskKilled")]
-    public void A_scale_down_is_weak_and_excuses_no_other_loss(string script, string expected)
+    public void A_scale_down_is_unclear_and_excuses_no_other_loss(string script, string expected)
     {
         var run = new ScriptedRun("timeout = '1m'").Play(Pool, script, "wait 100");
 
@@ -28,7 +28,7 @@ public sealed class FewerTasksTests
     }
 
     [SampledTheory(2)]
-    [InlineData(Lose, "Weak DaemonLostAgent")]
+    [InlineData(Lose, "Unclear DaemonLostAgent")]
     [InlineData($"{Lose}; wait 10; launch log@e", "Pass")]
     [InlineData($"{Lose}; fail b", "Fail WorkMissing")]
     [InlineData($"{Lose}; agents add", "Fail WorkMissing")]
@@ -50,7 +50,7 @@ public sealed class FewerTasksTests
 
         run.Play("heal; wait 8");
 
-        Assert.Equal("Weak DaemonLostAgent", run.Outcome);
+        Assert.Equal("Unclear DaemonLostAgent", run.Outcome);
         Assert.NotNull(run.Story.EndedAt);
     }
 
@@ -63,12 +63,12 @@ public sealed class FewerTasksTests
     }
 
     [Fact]
-    public void The_advised_condition_counts_the_tasks_of_all_apps()
+    public void Both_answers_are_about_the_one_app()
     {
         var run = new ScriptedRun().Play(Pool, "fail a; launch web@e; kill b; wait 40");
 
-        Assert.Contains("web shrank from 3 to 2 tasks", run.Story.End);
-        Assert.Contains("set healthy = \"count(task(state=RUNNING)) >= 3\"", run.Story.End);
+        Assert.Contains("web runs 2 of 3 tasks after its own KILLs", run.Story.End);
+        Assert.Contains("apps.web.replicas = \"any\"; if no, apps.web.replicas = 3", run.Story.End);
     }
 
     [Fact]
@@ -79,14 +79,14 @@ public sealed class FewerTasksTests
         run.Play("launch web.4=v2; kill web.1; fail db.3; launch db.5 web.6=v2; kill web.2");
         run.Play("wait 20");
 
-        Assert.Equal("Weak UpgradeBegun", ScriptedRun.OutcomeOf(run.Hand.Stories[0]));
+        Assert.Equal("Unclear VersionChanged", ScriptedRun.OutcomeOf(run.Hand.Stories[0]));
     }
 
     [SampledTheory(2)]
-    [InlineData("launch web@g", "Weak AppGrown")]
-    [InlineData("launch db@g", "Weak DaemonLostAgent")]
-    [InlineData("kill f", "Weak FewerAfterKills")]
-    [InlineData("wait 30; kill f", "Weak FewerAfterKills")]
+    [InlineData("launch web@g", "Unclear DaemonLostAgent AppGrown")]
+    [InlineData("launch db@g", "Unclear DaemonLostAgent AppGrown")]
+    [InlineData("kill f", "Unclear DaemonLostAgent FewerAfterKills")]
+    [InlineData("wait 30; kill f", "Unclear DaemonLostAgent FewerAfterKills")]
     [InlineData("fail f", "Fail WorkMissing")]
     public void A_daemon_neither_fails_for_another_app_nor_hides_it(string script, string expected)
     {
@@ -95,7 +95,8 @@ public sealed class FewerTasksTests
 
         run.Play($"agents partition task:{idle.Single().Id.Value} --detect 1s; wait 3", script);
 
-        Assert.Equal(expected, run.Play("wait 150").Outcome);
+        var further = run.Play("wait 150").Story.Judgement?.Differences.Skip(1) ?? [];
+        Assert.Equal(expected, string.Join(' ', [run.Outcome, .. further.Select(one => one.Kind)]));
     }
 
     [Fact]
@@ -108,7 +109,7 @@ public sealed class FewerTasksTests
         run.Play($"agents partition task:{task} --detect 1s --return-after 1h; wait 40");
         run.Play("heal; wait 8");
 
-        Assert.Equal("Weak DaemonLostAgent", run.Outcome);
+        Assert.Equal("Unclear DaemonLostAgent", run.Outcome);
         Assert.NotNull(run.Story.EndedAt);
     }
 }

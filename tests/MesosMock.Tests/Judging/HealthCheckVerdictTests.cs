@@ -15,8 +15,8 @@ public sealed class HealthCheckVerdictTests
     [InlineData(RollingBug.None, Flap, "", "Pass")]
     [InlineData(RollingBug.None, Sicken, "", "Pass")]
     [InlineData(RollingBug.None, Sicken, AllWell, "Pass")]
-    [InlineData(RollingBug.KeepsUnhealthy, Flap, "", "Weak")]
-    [InlineData(RollingBug.KeepsUnhealthy, Sicken, "", "Weak")]
+    [InlineData(RollingBug.KeepsUnhealthy, Flap, "", "Unclear")]
+    [InlineData(RollingBug.KeepsUnhealthy, Sicken, "", "Unclear")]
     [InlineData(RollingBug.KeepsUnhealthy, Sicken, AllWell, "Fail")]
     [Trait(Tier.Name, Tier.Fast)]
     public async Task A_framework_that_keeps_unhealthy_tasks_does_not_pass_however_it_is_judged(
@@ -35,7 +35,7 @@ public sealed class HealthCheckVerdictTests
     }
 
     [Theory]
-    [InlineData("", "^Weak 3 tasks are unhealthy; if that is intended, set healthy$")]
+    [InlineData("", "^Unclear 3 tasks are unhealthy. Does it keep unhealthy tasks by design\\?$")]
     [InlineData(Counted, "^Pass .*healthy as stated; 3 tasks are unhealthy")]
     public void The_line_of_the_verdict_names_the_unhealthy_tasks(string statement, string expected)
     {
@@ -74,8 +74,8 @@ public sealed class HealthCheckVerdictTests
 
     [Theory]
     [InlineData(Sicken, 3, "Pass")]
-    [InlineData(Sicken, int.MaxValue, "Weak")]
-    [InlineData(Flap, int.MaxValue, "Weak")]
+    [InlineData(Sicken, int.MaxValue, "Unclear")]
+    [InlineData(Flap, int.MaxValue, "Unclear")]
     public void A_verdict_waits_for_a_rare_check_and_for_the_kill_by_the_executor(
         string failure, uint failures, string expected)
     {
@@ -106,6 +106,6 @@ public sealed class HealthCheckVerdictTests
 
         // The framework's short filters earn a warning of the linter in so long a failure.
         Assert.Contains(recovers ? "recovered" : "still missing", story.End);
-        Assert.Equal(recovers, story.Judgement is { HasRecovered: true, Weakness: null });
+        Assert.Equal(recovers, story.Judgement is { HasRecovered: true, Difference: null });
     }
 }

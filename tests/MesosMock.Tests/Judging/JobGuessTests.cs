@@ -15,7 +15,7 @@ public sealed class JobGuessTests
     [InlineData("a.2=a", "kill a.1", "Pass")]
     [InlineData("a.2=a", "finish a.1", "Pass")]
     [InlineData("a.2=a", "finish a.1 a.2", "Fail")]
-    [InlineData("a.2=other", "finish a.1 a.2", "Weak")]
+    [InlineData("a.2=other", "finish a.1 a.2", "Unclear")]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_returned_job_fails_only_if_it_and_a_certain_retry_both_finish(
         string retry, string end, string expected) =>
@@ -24,7 +24,7 @@ public sealed class JobGuessTests
     [Theory]
     [InlineData("", "Open")]
     [InlineData("finish a.1 a.2", "Fail")]
-    [InlineData("finish a.2; kill a.1", "Weak")]
+    [InlineData("finish a.2; kill a.1", "Unclear")]
     [InlineData("kill a.2", "Fail")]
     [InlineData("kill a.2 a.1", "Fail")]
     public void A_copy_on_a_new_stream_may_be_speculative_only_if_one_run_wins(
@@ -32,7 +32,7 @@ public sealed class JobGuessTests
         Assert.Equal(expected, JudgeRepeat($"disconnect; launch a.2=a; {end}"));
 
     [Theory]
-    [InlineData("b.1=b; wait 20; finish a.1; wait 40", "Weak")]
+    [InlineData("b.1=b; wait 20; finish a.1; wait 40", "Unclear")]
     [InlineData("e.1=e; wait 20; launch b.1=b; finish a.1", "Fail")]
     public void A_copy_beside_a_retry_may_be_speculative_if_its_job_was_slow_then(
         string before, string expected)
@@ -46,7 +46,7 @@ public sealed class JobGuessTests
 
     [Fact]
     public void A_copy_on_the_same_stream_may_be_speculative_without_a_winner() =>
-        Assert.Equal("Weak", JudgeRepeat("launch a.2=a; kill a.2"));
+        Assert.Equal("Unclear", JudgeRepeat("launch a.2=a; kill a.2"));
 
     [Theory]
     [InlineData("kill a.1", "Pass")]

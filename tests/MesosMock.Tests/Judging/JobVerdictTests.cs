@@ -36,8 +36,8 @@ public sealed class JobVerdictTests
         ["retried long after other jobs, as stated"] =
             new(new() { Backoff = 60 }, Fail, "Pass", Retries),
         ["a failover"] = new(new(), Failover, "Pass", Once),
-        ["dropped"] = new(Dropping, Fail, "Weak WorkMissing"),
-        ["dropped with its agent"] = new(Dropping, Kill, "Weak WorkMissing"),
+        ["dropped"] = new(Dropping, Fail, "Unclear WorkMissing"),
+        ["dropped with its agent"] = new(Dropping, Kill, "Unclear WorkMissing"),
         ["dropped, against the statement"] = new(Dropping, Fail, "Fail WorkMissing", Retries),
         ["dropped, as stated"] = new(Dropping, Fail, "Pass", "retries_jobs = false"),
         ["the queue stops"] = new(new(JobHabit.StopsAtFailure), Fail, "Fail WorkMissing"),
@@ -53,7 +53,7 @@ public sealed class JobVerdictTests
                 RunTime = 40,
             },
         ["its jobs are killed as strays"] =
-            new(new(JobHabit.KillsJobsWhenBack), Disconnect, "Weak WorkMissing", Retries)
+            new(new(JobHabit.KillsJobsWhenBack), Disconnect, "Unclear WorkMissing", Retries)
             {
                 RunTime = 40,
             },
@@ -81,7 +81,7 @@ public sealed class JobVerdictTests
         ["a returned job is killed"] =
             new(new(), $"{Cut} --return-after 8s", "Pass", Once) { RunTime = 50 },
         ["a returned job is killed and dropped"] =
-            new(Dropping, ShortCut, "Weak WorkMissing", "kind = 'queue'") { RunTime = 50 },
+            new(Dropping, ShortCut, "Unclear WorkMissing", "kind = 'queue'") { RunTime = 50 },
         ["a returned job is killed and dropped, against the statement"] =
             new(Dropping, ShortCut, "Fail WorkMissing", Retries) { RunTime = 50 },
         ["a returned job is killed and dropped, as stated"] =
@@ -99,25 +99,25 @@ public sealed class JobVerdictTests
         ["periodic"] = new(Periodic with { Period = 10 }, Failover, "Pass"),
         ["periodic, as stated"] = new(Periodic with { Period = 25 }, Failover, "Pass", Repeats),
         ["periodic for the first time"] =
-            new(Periodic, "master failover --gap 45s", "Weak JobRepeated") { RunTime = 30 },
+            new(Periodic, "master failover --gap 45s", "Unclear JobRepeated") { RunTime = 30 },
         ["periodic and rare, without retries"] =
-            new(Periodic with { Period = 3600, TriesMax = 1 }, FailAll, "Weak WorkMissing")
+            new(Periodic with { Period = 3600, TriesMax = 1 }, FailAll, "Unclear WorkMissing")
             {
                 Stated = "kind = 'queue'",
                 RunTime = 40,
             },
-        ["a retry limit"] = new(Limited, Loop, "Weak JobGivenUp", Retries) { RunTime = 40 },
+        ["a retry limit"] = new(Limited, Loop, "Unclear JobGivenUp", Retries) { RunTime = 40 },
         ["a speculative copy"] =
-            new(new(JobHabit.Speculates), Fail, "Weak HealthyTaskCopied", Once),
+            new(new(JobHabit.Speculates), Fail, "Unclear HealthyTaskCopied", Once),
         ["a stage is computed again"] =
-            new(new(JobHabit.RecomputesStage), Kill, "Weak JobRepeated", Once),
+            new(new(JobHabit.RecomputesStage), Kill, "Unclear JobRepeated", Once),
         ["a batch framework ends"] = new(new() { Stages = [12] }, Fail, "Pass"),
         ["a batch framework drops its last jobs"] =
             new(Dropping with { Stages = [3] }, FailAll, "Fail") { RunTime = 40 },
         ["a batch framework gives up"] =
-            new(Limited with { Stages = [3] }, Loop, "Weak JobGivenUp") { RunTime = 40 },
+            new(Limited with { Stages = [3] }, Loop, "Unclear JobGivenUp") { RunTime = 40 },
         ["it stays idle at its retry limit"] =
-            new(Periodic with { Period = 3600, TriesMax = 3 }, Loop, "Weak JobGivenUp")
+            new(Periodic with { Period = 3600, TriesMax = 3 }, Loop, "Unclear JobGivenUp")
             {
                 RunTime = 40,
             },
@@ -127,7 +127,7 @@ public sealed class JobVerdictTests
     private static readonly Dictionary<string, Case> Lookalikes = new()
     {
         ["idle and healthy"] =
-            new(RarePipeline, FailAll, "Weak", "healthy = 'count(task(state=RUNNING)) <= 3'")
+            new(RarePipeline, FailAll, "Unclear", "healthy = 'count(task(state=RUNNING)) <= 3'")
             {
                 RunTime = 14,
             },
@@ -137,19 +137,19 @@ public sealed class JobVerdictTests
                 Stated = "healthy = 'event(UPDATE, state=FINISHED)'",
             },
         ["idle until its next period"] =
-            new(RarePipeline, FailAll, "Weak", Repeats) { RunTime = 14 },
+            new(RarePipeline, FailAll, "Unclear", Repeats) { RunTime = 14 },
         ["twice from the first job on"] =
-            new(new(JobHabit.RepeatsAll), Fail, "Weak") { RunTime = 20 },
+            new(new(JobHabit.RepeatsAll), Fail, "Unclear") { RunTime = 20 },
         ["twice only since the failure"] =
             new(new(JobHabit.RepeatsAll) { Stages = [9, 99], OddStage = 1 }, Fail, "Fail"),
         ["a periodic job beside a queue"] =
-            new(new(JobHabit.FirstJobIsPeriodic) { Period = 22 }, Fail, "Weak"),
+            new(new(JobHabit.FirstJobIsPeriodic) { Period = 22 }, Fail, "Unclear"),
         ["a returned job is launched again just before its end"] =
-            new(Relaunching, ShortCut, "Weak") { RunTime = 32 },
+            new(Relaunching, ShortCut, "Unclear") { RunTime = 32 },
         ["a returned job is launched again just before its end, against the statement"] =
             new(Relaunching, ShortCut, "Fail", Once) { RunTime = 32 },
         ["a job that has finished behind a partition is launched again"] =
-            new(Relaunching, ShortCut, "Weak", Once),
+            new(Relaunching, ShortCut, "Unclear", Once),
         ["a job that has finished behind a partition is launched again, without a statement"] =
             new(Relaunching, ShortCut, "Pass"),
         ["a returned job is launched again, against both statements"] =
@@ -186,7 +186,7 @@ public sealed class JobVerdictTests
         ];
 
         var verdicts = judgements
-            .Select(one => $"{one.Verdict} {(one.Problem ?? one.Weakness)?.Kind}").ToList();
+            .Select(one => $"{one.Verdict} {(one.Problem ?? one.Difference)?.Kind}").ToList();
         Assert.True(
             verdicts.TrueForAll(one => one.StartsWith(row.Expected, StringComparison.Ordinal)),
             $"{string.Join(" | ", verdicts)}; {story.End}\n{export}");
@@ -204,7 +204,8 @@ public sealed class JobVerdictTests
     }
 
     [Theory]
-    [InlineData("dropped", "^map-[0-9]+ did not run again; if that is intended, set retries_jobs$")]
+    [InlineData(
+        "dropped", "^map-[0-9]+ did not run again. Does it .* apps.map.retries_jobs = true$")]
     [InlineData("always twice", "^recovered after .*; .*jobs finished twice, as without a")]
     [InlineData(
         "finished behind a partition", "1 job finished twice, since the first run seemed lost")]
@@ -216,13 +217,16 @@ public sealed class JobVerdictTests
     [Theory]
     [InlineData("finished behind a partition", @"^1 job finished twice: map-\d+$")]
     [InlineData("always twice", @"finished twice.*: map-\d+, map-\d+")]
-    public void The_last_step_of_a_story_names_the_jobs_that_finished_twice(
-        string name, string step) =>
-        Assert.Matches(step, Cases[name].Start().Act(Cases[name].Failure, 70).Steps[^1].Text);
+    public void A_step_of_a_story_names_the_jobs_that_finished_twice(string name, string step)
+    {
+        var story = Cases[name].Start().Act(Cases[name].Failure, 70);
+
+        Assert.Matches(step, story.Steps.Single(one => one.Text.Contains("finished twice")).Text);
+    }
 
     [Theory]
     [InlineData(JobHabit.None, "Pass")]
-    [InlineData(JobHabit.DropsFailed, "Weak")]
+    [InlineData(JobHabit.DropsFailed, "Unclear")]
     [InlineData(JobHabit.RepeatsRetried, "Fail")]
     public async Task The_story_of_a_ratio_and_its_export_follow_the_table(
         JobHabit habit, string expected)
@@ -287,7 +291,7 @@ public sealed class JobVerdictTests
     [SampledTheory(1)]
     [InlineData(int.MaxValue, JobHabit.None, true, "Pass")]
     [InlineData(3, JobHabit.Periodic, true, "Fail")]
-    [InlineData(3, JobHabit.Periodic, false, "Weak")]
+    [InlineData(3, JobHabit.Periodic, false, "Unclear")]
     [Trait(Tier.Name, Tier.Fast)]
     public async Task A_batch_job_that_hangs_at_its_retry_limit_fails_if_its_usual_end_is_known(
         int tries, JobHabit habit, bool isKnown, string expected)
@@ -309,7 +313,7 @@ public sealed class JobVerdictTests
     }
 
     [Fact]
-    public void A_story_counts_down_to_weak_and_never_calls_a_lost_job_recovered()
+    public void A_story_counts_down_to_unclear_and_never_calls_a_lost_job_recovered()
     {
         var run = Cases["dropped"].Start();
 
@@ -318,7 +322,7 @@ public sealed class JobVerdictTests
 
         Assert.InRange(early.TimeLeft!.Value.TotalSeconds, 110, 112);
         Assert.All(later, story => Assert.DoesNotContain("recovered", story.Summary));
-        Assert.Equal(Verdict.Weak, later[^1].Verdict);
+        Assert.Equal(Verdict.Unclear, later[^1].Verdict);
     }
 
     [Theory]
@@ -383,7 +387,7 @@ public sealed class JobVerdictTests
         var first = run.ExpectRecovery(10, Fail);
         var second = run.ExpectRecovery(60, Disconnect);
 
-        Assert.Equal((Verdict.Weak, Verdict.Pass), (first.Verdict, second.Verdict));
+        Assert.Equal((Verdict.Unclear, Verdict.Pass), (first.Verdict, second.Verdict));
     }
 
     [Fact]

@@ -8,19 +8,21 @@ public sealed class KillReasonTests
     private const string Start = "launch web.1 web.2 api.3; wait 12";
 
     [Theory]
-    [InlineData("agents add; kill api.3; disconnect; launch api.4")]
+    [InlineData("kill api.3; disconnect; launch api.4")]
     [InlineData("agents kill task:api.3 --detect 5s; disconnect; launch api.4")]
     public void A_broken_stream_is_not_blamed_for_what_has_an_earlier_reason(string script) =>
-        Assert.Equal("Pass", new ScriptedRun().Play(Start, script, "wait 12").Outcome);
+        Assert.Equal(
+            "Pass",
+            new ScriptedRun("apps.api.replicas = 'any'").Play(Start, script, "wait 12").Outcome);
 
     [Fact]
-    public void A_framework_without_tasks_has_no_healthy_task_to_copy()
+    public void A_surplus_task_that_is_killed_again_does_not_fail_a_framework_without_tasks()
     {
         var run = new ScriptedRun("replicas = 1");
 
         run.Play("disconnect; launch web.1 web.2; kill web.2; wait 10");
 
-        Assert.Equal("Pass", run.Outcome);
+        Assert.Equal("Unclear HealthyTaskKilled", run.Outcome);
     }
 
     [Fact]
@@ -31,36 +33,21 @@ public sealed class KillReasonTests
 
         run.Play("heal; wait 1; kill web.1 web.2 api.3; wait 2; launch api.6; wait 10");
 
-        Assert.Equal("Weak HealthyTaskKilled", run.Outcome);
+        Assert.Equal("Unclear HealthyTaskKilled", run.Outcome);
     }
 
     [Theory]
-    [InlineData(0, 0)]
-    [InlineData(1, 1)]
-    public void A_gang_restarts_for_a_task_at_risk_only_before_its_next_launch(
-        int launches, int needless)
+    [InlineData("", "Unclear HealthyTaskKilled")]
+    [InlineData("gang_size = 2", "Pass")]
+    [InlineData("gang_size = 1", "Fail HealthyTaskKilled")]
+    public void A_task_at_risk_is_the_failure_for_which_a_gang_restarts(
+        string statement, string expected)
     {
-        var run = new ScriptedRun().Play(Start, "agents deactivate task:web.1");
-        var kills = new NeedlessKills(SurveyOf(run).Services);
-        kills.Poll(SurveyOf(run), launches: 0);
-        kills.Poll(SurveyOf(run), launches);
+        var run = new ScriptedRun(statement).Play(Start, "agents deactivate task:web.1");
 
-        run.Play("agents reactivate task:web.1; kill web.1 api.3");
+        run.Play("kill web.1 api.3; wait 1; launch web.4 api.5; wait 20");
 
-        Assert.Equal(needless, kills.Poll(SurveyOf(run), launches).Count);
-    }
-
-    [Theory]
-    [InlineData("kill api.3", 1)]
-    [InlineData("fail web.1; kill api.3", 0)]
-    public void A_gang_may_restart_for_a_failure_since_the_last_poll(string script, int needless)
-    {
-        var run = new ScriptedRun().Play(Start);
-        var kills = new NeedlessKills(SurveyOf(run).Services);
-
-        run.Play(script);
-
-        Assert.Equal(needless, kills.Poll(SurveyOf(run), launches: 0).Count);
+        Assert.Equal(expected, run.Outcome);
     }
 
     [Theory]
@@ -74,7 +61,7 @@ public sealed class KillReasonTests
 
         run.Simulator.AgentOutages.Stop(task.Agent, TimeSpan.FromMinutes(1));
 
-        Assert.Equal(isAtRisk, NeedlessKills.IsAtRisk(task));
+        Assert.Equal(isAtRisk, ServiceAccount.IsAtRisk(task));
     }
 
     [Fact]
@@ -87,7 +74,4 @@ public sealed class KillReasonTests
 
         Assert.Equal("Pass", run.Outcome);
     }
-
-    private static TaskSurvey SurveyOf(ScriptedRun run) =>
-        new(run.Framework, run.Simulator, _ => true);
 }

@@ -6,7 +6,7 @@ public sealed class LimitEdgeTests
     private static readonly Problem GivenUp = new(ProblemKind.JobGivenUp, "a");
 
     [Theory]
-    [InlineData("healthy changed", "Weak final")]
+    [InlineData("healthy changed", "Unclear final")]
     [InlineData("missing", "Fail WorkMissing final")]
     public void A_weak_framework_that_never_gets_calm_stays_weak_unless_work_is_missing(
         string state, string expected)
@@ -14,13 +14,14 @@ public sealed class LimitEdgeTests
         var polls = Enumerable.Range(0, 60)
             .Select(second => HistoryText.ReadPoll($"{second} {state}"));
 
-        Assert.Equal(expected, Decide(polls.Select(poll => poll with { Weakness = GivenUp })));
+        Assert.Equal(expected, Decide(polls.Select(poll => poll with { Differences = [GivenUp] })));
     }
 
     [Fact]
     public void A_problem_that_is_weak_at_worst_does_not_fail_by_ending_after_the_limit()
     {
-        var waiting = HistoryText.ReadPoll("0") with { Problem = GivenUp.AsWeakAtWorst() };
+        var problem = GivenUp with { AtWorst = GivenUp };
+        var waiting = HistoryText.ReadPoll("0") with { Problem = problem };
         var mended = HistoryText.ReadPoll("60 healthy") with { CalmNeeded = TimeSpan.Zero };
 
         Assert.Equal("Weak final", Decide([waiting, mended]));

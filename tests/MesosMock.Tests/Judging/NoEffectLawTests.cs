@@ -28,7 +28,7 @@ public sealed class NoEffectLawTests
         ["slow"] = Late(7, "Weak"),
         ["too slow"] = Late(27, "Fail"),
         ["slow pods"] = Late(7, "Weak") with { Design = new() { Design = Design.Pod } },
-        ["a slow gang"] = Late(7, "Weak") with { Design = new() { Design = Design.Gang } },
+        ["a slow gang"] = Late(7, "Unclear") with { Design = new() { Design = Design.Gang } },
         ["a slow database"] = Late(7, "Weak") with { Design = new() { Design = Design.Database } },
         ["slow apps"] = Late(7, "Weak") with { Design = new(Purpose: Purpose.Apps) },
         ["no replacement"] = new(Bug.IgnoresFailed, Fail, "Fail", Cluster),
@@ -37,7 +37,8 @@ public sealed class NoEffectLawTests
             new(Bug.None, Disconnect, "Fail", Cluster) { Design = new() { HangsWhenBack = true } },
         ["a copy"] =
             new(Bug.KeepsReplacedTasks, $"{Cut} --detect 1s --return-after 3s", "Fail", Cluster),
-        ["a needless kill"] = new(Bug.None, $"{Cut} --detect 1s --return-after 3s", "Weak", Cluster)
+        ["a needless kill"] = new(
+            Bug.None, $"{Cut} --detect 1s --return-after 3s", "Unclear", Cluster)
         {
             Design = new() { KillsBesideStray = "work-2" },
         },

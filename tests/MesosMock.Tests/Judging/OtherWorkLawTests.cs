@@ -47,7 +47,7 @@ public sealed class OtherWorkLawTests
         var story = new HandRun(traits, Options).Act(failure, 70);
 
         // The tasks of a custom executor have no command that would tell them apart.
-        var expected = design == Design.Executor ? Verdict.Weak : Verdict.Fail;
+        var expected = design == Design.Executor ? Verdict.Unclear : Verdict.Fail;
         Assert.True(story.Verdict == expected, story.End);
     }
 
@@ -57,13 +57,14 @@ public sealed class OtherWorkLawTests
     internal void A_service_is_missed_until_its_own_replacement_runs(Bug bug, Verdict expected)
     {
         var run = new HandRun(Deploying(bug) with { Backoff = _ => 7 }, Options);
+        run.Act("expect set apps.mail.replicas=any", 0);
 
         var early = run.Act(Fail, 6.5);
         var line = Assert.Single(run.Cluster.Simulator.Observers.ObserveHealth());
 
         Assert.Equal(["work-0"], early.Judgement?.Problem?.Tasks);
         Assert.Null(early.TimeToRecover);
-        Assert.Equal((2, 3), (line.Running, line.Expected));
+        Assert.Equal((3, 4), (line.Running, line.Expected));
         Assert.Equal(expected, run.Wait(50).Verdict);
     }
 
@@ -102,16 +103,16 @@ public sealed class OtherWorkLawTests
     [InlineData("web-1: web, web-2: web, web-3: web, web-4: web", Verdict.Pass)]
     [InlineData("web-1: web, web-2: web, web-3: web, spare: web", Verdict.Pass)]
     [InlineData("web-1: run 1, web-2: run 2, web-3: run 3, web-4: run 4", Verdict.Pass)]
-    [InlineData("web: web, api: api, db: db, web: other", Verdict.Pass)]
-    [InlineData("db.1: db, web.2: web, api.3: api, db.4: restore", Verdict.Pass)]
-    [InlineData("web-1: web, web-2: web, web-3: web, web-4: mail", Verdict.Weak)]
-    [InlineData("my-a: sync s3, my-b: b, my-c: c, my-d: sync ec2", Verdict.Weak)]
-    [InlineData("web: sleep, api: sleep, db: sleep, mail: sleep", Verdict.Weak)]
-    [InlineData("web: sleep, web: sleep, web: sleep, mail: sleep", Verdict.Weak)]
-    [InlineData("red: go red, tan: go tan, sky: go sky, ash: go ash", Verdict.Weak)]
-    [InlineData("web-1: , web-2: , web-3: , mail: ", Verdict.Weak)]
+    [InlineData("web: web, api: api, db: db, web: other", Verdict.Unclear)]
+    [InlineData("db.1: db, web.2: web, api.3: api, db.4: restore", Verdict.Unclear)]
+    [InlineData("web-1: web, web-2: web, web-3: web, web-4: mail", Verdict.Unclear)]
+    [InlineData("my-a: sync s3, my-b: b, my-c: c, my-d: sync ec2", Verdict.Unclear)]
+    [InlineData("web: sleep, api: sleep, db: sleep, mail: sleep", Verdict.Unclear)]
+    [InlineData("web: sleep, web: sleep, web: sleep, mail: sleep", Verdict.Fail)]
+    [InlineData("red: go red, tan: go tan, sky: go sky, ash: go ash", Verdict.Unclear)]
+    [InlineData("web-1: , web-2: , web-3: , mail: ", Verdict.Unclear)]
     [InlineData("web-1: serve web, web-2: serve web, web-3: serve web, mail: smtp", Verdict.Fail)]
-    [InlineData("my-web-1: run, my-api-2: run, my-db-3: run, my-mail-4: run", Verdict.Weak)]
+    [InlineData("my-web-1: run, my-api-2: run, my-db-3: run, my-mail-4: run", Verdict.Unclear)]
     [InlineData("web: run web, web: run web, db: run db, mail: run mail", Verdict.Fail)]
     [InlineData("web: nginx, web: nginx, api: java, mail: smtp", Verdict.Fail)]
     internal void A_task_with_a_new_name_counts_as_far_as_it_is_like_the_lost_one(
@@ -120,7 +121,7 @@ public sealed class OtherWorkLawTests
         var story = new HandRun(Launching(launches), Options).Act(Fail, 60);
 
         Assert.True(story.Verdict == expected, story.End);
-        Assert.Equal(expected == Verdict.Weak, story.End.EndsWith("set healthy"));
+        Assert.Equal(expected == Verdict.Unclear, story.Judgement?.Question is not null);
     }
 
     [Theory]
@@ -140,17 +141,17 @@ public sealed class OtherWorkLawTests
         var run = new HandRun(Launching("w-1: a, w-2: a, w-3: a, w-1: a, w-4: a"), Options);
 
         Assert.Equal(Verdict.Pass, run.Act(Fail, 20).Verdict);
-        Assert.Equal(Verdict.Weak, run.Act(Fail, 30).Verdict);
+        Assert.Equal(Verdict.Unclear, run.Act(Fail, 30).Verdict);
     }
 
     [Theory]
-    [InlineData(Purpose.Apps, "db", "", 20, "Weak")]
+    [InlineData(Purpose.Apps, "db", "", 20, "Unclear")]
     [InlineData(Purpose.Apps, null, "", 20, "Pass")]
     [InlineData(Purpose.Apps, "db", "false", 20, "Fail")]
     [InlineData(Purpose.Apps, null, "false", 20, "Pass")]
     [InlineData(Purpose.Apps, "db", "true", 20, "Pass")]
-    [InlineData(Purpose.Service, "work-2", "", 20, "Weak")]
-    [InlineData(Purpose.Service, "work-2", "", 4, "Weak")]
+    [InlineData(Purpose.Service, "work-2", "", 20, "Unclear")]
+    [InlineData(Purpose.Service, "work-2", "", 4, "Unclear")]
     [InlineData(Purpose.Service, null, "false", 4, "Pass")]
     public async Task A_returned_task_is_no_reason_to_kill_other_work(
         Purpose purpose, string? victim, string replaces, int outage, string expected)
@@ -177,6 +178,7 @@ public sealed class OtherWorkLawTests
     {
         var run = new HandRun(new FrameworkTraits { Design = design }, agents: 5);
         run.Act("expect set replaces_healthy_tasks=false", 0);
+        run.Act($"expect set gang_size={(design == Design.Gang ? 3 : 1)}", 0);
 
         run.Act($"{Cut} --detect 1s --return-after 15s", 17);
         run.Act(Fail, 1);
@@ -190,6 +192,7 @@ public sealed class OtherWorkLawTests
     public void A_gang_may_restart_for_a_task_that_was_lost_and_back_during_its_pause()
     {
         var run = new HandRun(new() { Design = Design.Gang }, Options);
+        run.Act("expect set gang_size=3", 0);
         run.Act($"{Cut} --detect 1s --return-after 2s", 0);
 
         run.Runner.StopInDebugger(4);
@@ -207,7 +210,7 @@ public sealed class OtherWorkLawTests
 
         var story = run.Act(Disconnect, 30);
 
-        Assert.Equal(ProblemKind.HealthyTaskKilled, story.Judgement?.Weakness?.Kind);
+        Assert.Equal(ProblemKind.HealthyTaskKilled, story.Judgement?.Difference?.Kind);
     }
 
     [Fact]
@@ -218,7 +221,7 @@ public sealed class OtherWorkLawTests
         var first = run.ExpectRecovery(60, $"{Cut} --detect 1s --return-after 10s");
         var second = run.ExpectRecovery(60, Fail);
 
-        Assert.Equal((Verdict.Weak, Verdict.Pass), (first.Verdict, second.Verdict));
+        Assert.Equal((Verdict.Unclear, Verdict.Pass), (first.Verdict, second.Verdict));
     }
 
     /// <summary>The framework adds the app mail 3 s after the failure.</summary>

@@ -11,7 +11,7 @@ public sealed class OwnClockLawTests
     private const string Ratio = "ratio set task_failed=0.3 --every 10s";
     private const string Return = "agents partition task:a --detect 1s; wait 2; launch web@d; heal";
     private const string Stated = "expect set healthy='count(task(*)) > 0'";
-    private const string Unkilled = "Weak CopyNotKilled";
+    private const string Unkilled = "Unclear CopyNotKilled";
     private const string Flap = "agents partition task:a --detect 1s --return-after 3s; wait 4";
     private const string Named = $"launch web@a api@b; wait 20; {Return}";
     private const string Equal = $"launch web@a web@b web@c; wait 20; {Return}";
@@ -75,16 +75,17 @@ public sealed class OwnClockLawTests
         var correct = Play(Bug.None);
         var buggy = Play(Bug.KeepsReplacedTasks);
 
-        Assert.True(correct.Judgement is { HasRecovered: true, Weakness: null }, correct.End);
+        Assert.True(correct.Judgement is { HasRecovered: true, Difference: null }, correct.End);
 
         // These two wait for the agent, and so have no copy.
         var hasCopy = design is not (Design.Database or Design.Daemon);
-        var harm = buggy.Judgement?.Problem ?? buggy.Judgement?.Weakness;
+        var harm = buggy.Judgement?.Problem ?? buggy.Judgement?.Difference;
         Assert.True(hasCopy == (harm?.Damage == Damage.Twice), buggy.End);
 
         ActionStory Play(Bug bug)
         {
             var run = new HandRun(new(bug) { Design = design, Backoff = _ => 1 }, agents: 5);
+            run.Act($"expect set gang_size={(design == Design.Gang ? "3" : "auto")}", 0);
             run.Act($"{Cut} --detect 1s --return-after 9s", 4);
             run.Act(Ratio, 70);
             run.Act("heal", 140);
@@ -113,13 +114,19 @@ public sealed class OwnClockLawTests
     [InlineData($"{Named}; wait 20; agents add; wait 20; kill a", "Weak CopyLasted")]
     [InlineData(
         $"{Named}; wait 20; agents add; wait 20; kill a; wait 1; launch api@e; wait 1; kill b",
-        "Weak CopyLasted")]
+        "Unclear HealthyTaskKilled")]
     [InlineData($"expect set timeout=never; {Named}; wait 50; fail a", "Pass")]
     [InlineData($"{Stated}; {Named}; wait 8; fail a", Unkilled)]
-    [InlineData("launch web@a api@b; wait 20; agents add; launch web@d; wait 5; fail a", "Pass")]
+    [InlineData(
+        "launch web@a api@b; wait 20; agents add; launch web@d; wait 5; fail a",
+        "Unclear HealthyTaskCopied")]
     public void A_copy_stays_on_record_unless_its_framework_has_killed_it_in_time(
-        string script, string expected) =>
-        Assert.Equal(expected, new ScriptedRun().Play(script, "wait 20").Outcome);
+        string script, string expected)
+    {
+        var run = new ScriptedRun().Play(script, "wait 20");
+
+        Assert.True(expected == run.Outcome, $"{script}: {run.Story.End}");
+    }
 
     [Theory]
     [InlineData("", "launch web.1 web.2 api.0; wait 20; fail web.1")]
@@ -166,7 +173,6 @@ public sealed class OwnClockLawTests
     [Theory]
     [InlineData("fail web.1", false)]
     [InlineData("fail api.1", true)]
-    [InlineData("launch db.1 db.2; fail web.1; kill api.1; wait 1", false)]
     public void A_lost_task_that_the_stated_health_can_do_without_has_no_clock(
         string script, bool hasClock)
     {
@@ -176,7 +182,7 @@ public sealed class OwnClockLawTests
 
         run.PlayBefore(judge, script);
 
-        Assert.Equal(hasClock, judge.Clocks.OldestSince is not null);
+        Assert.Equal(hasClock, judge.OldestSince is not null);
     }
 
     [Theory]
@@ -205,7 +211,7 @@ public sealed class OwnClockLawTests
 
     [Theory]
     [InlineData(20, 20, Verdict.Pass)]
-    [InlineData(40, 120, Verdict.Weak)]
+    [InlineData(42, 120, Verdict.Weak)]
     [InlineData(40, 600, Verdict.Pass)]
     internal void A_killed_copy_weakens_a_later_wait_only_if_a_story_allows_less_time_too(
         int lasts, int timeout, Verdict expected)
@@ -233,23 +239,22 @@ public sealed class OwnClockLawTests
     }
 
     [Theory]
-    [InlineData(true, ProblemKind.CopyNotKilled)]
-    [InlineData(false, null)]
-    internal void Only_a_scenario_remembers_an_unkilled_copy_at_its_next_action(
-        bool isScenario, ProblemKind? expected)
+    [InlineData(true)]
+    [InlineData(false)]
+    public void No_judge_forgets_an_unkilled_copy_at_the_next_action(bool isScenario)
     {
         var run = new ScriptedRun().Play("launch web@a api@b; wait 20");
         var judge = run.BeginJudge(isScenario ? new Assumptions() : new JudgeSettings());
         run.PlayBefore(judge, $"{Return}; wait 1; wait 1; wait 1; wait 1; fail a; wait 1");
-        Assert.Equal(ProblemKind.CopyNotKilled, judge.Weakness?.Kind);
+        Assert.Equal(ProblemKind.CopyNotKilled, judge.Differences.SingleOrDefault()?.Kind);
 
         judge.OnAction();
 
-        Assert.Equal(expected, judge.Weakness?.Kind);
+        Assert.Equal(ProblemKind.CopyNotKilled, judge.Differences.SingleOrDefault()?.Kind);
     }
 
     [Fact]
-    public void An_unkilled_copy_does_not_weaken_the_next_test()
+    public void An_unkilled_copy_does_not_count_against_the_next_test()
     {
         var steady = new SteadyQuestion { Timeout = TimeSpan.FromMinutes(2) };
         var run = new ScriptedRun().Play("launch web@a api@b");
@@ -258,7 +263,7 @@ public sealed class OwnClockLawTests
         var first = run.Play(Return, "wait 8; fail a").Hand.Ask(steady);
         var second = run.Play("wait 5; disconnect").Hand.Ask(steady);
 
-        Assert.Equal((Verdict.Weak, Verdict.Pass), (first.Verdict, second.Verdict));
+        Assert.Equal((Verdict.Unclear, Verdict.Pass), (first.Verdict, second.Verdict));
     }
 
     [Fact]

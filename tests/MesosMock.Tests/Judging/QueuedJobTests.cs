@@ -14,7 +14,7 @@ public sealed class QueuedJobTests
     [SampledTheory(1)]
     [InlineData("", Retry, "Pass", @"; a ran again after 4\d s, behind 2 other jobs")]
     [InlineData(Retries, Retry, "Pass", @"; a ran again after 4\d s, behind 2 other jobs")]
-    [InlineData("", Others, "Weak WorkMissing", "^a did not run again")]
+    [InlineData("", Others, "Unclear WorkMissing", "^a did not run again")]
     [InlineData(Retries, Others, "Fail WorkMissing", "still missing: a")]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_job_behind_others_has_the_whole_limit(
@@ -49,7 +49,7 @@ public sealed class QueuedJobTests
     {
         var run = new ScriptedRun(Queue).Play(Loss, "wait 40; launch b=b");
 
-        Assert.Equal("Weak WorkMissing", run.Outcome);
+        Assert.Equal("Unclear WorkMissing", run.Outcome);
         Assert.Equal((null, null), (run.Line.RecoveredIn, run.Story.TimeToRecover));
         Assert.Null(run.Hand.Wait(10).RecoveredAfter);
         Assert.Equal(0, run.Line.Jobs?.Waiting);
@@ -64,7 +64,7 @@ public sealed class QueuedJobTests
             .Play("launch web-1.1=web web-2.1=web web-3.1=web; wait 15; fail web-1.1")
             .Play($"launch {task}; wait 45");
 
-        Assert.Equal(passes ? Verdict.Pass : Verdict.Weak, run.Story.Verdict);
+        Assert.Equal(passes ? Verdict.Pass : Verdict.Unclear, run.Story.Verdict);
         Assert.Equal(passes, run.Line.RecoveredIn is not null);
     }
 
@@ -75,7 +75,7 @@ public sealed class QueuedJobTests
 
         run.Play("expect set timeout=auto; wait 45", Retry);
 
-        Assert.True(run.Story.Judgement?.Weakness is null, run.Story.End);
+        Assert.True(run.Story.Judgement?.Difference is null, run.Story.End);
         Assert.Contains("a ran again after 4 min, behind 1 other job", run.Story.End);
     }
 
@@ -91,7 +91,7 @@ public sealed class QueuedJobTests
         run.Act("ratio set ratio_task_failed=0", 150);
 
         Assert.Equal(fails, run.Stories.Any(story => story.Verdict == Verdict.Fail));
-        Assert.True(fails || run.Stories[0].Judgement?.Weakness is null, run.Stories[0].End);
+        Assert.True(fails || run.Stories[0].Judgement?.Difference is null, run.Stories[0].End);
     }
 
     [Fact]
@@ -101,7 +101,7 @@ public sealed class QueuedJobTests
 
         var story = run.Hand.Stories[0];
 
-        Assert.Matches(@"^a ran again after 5\d s; if that is intended, set timeout$", story.End);
+        Assert.Matches(@"^a ran again after 5\d s$", story.End);
         Assert.InRange(story.TimeToRecover.GetValueOrDefault().TotalSeconds, 50, 60);
         Assert.Contains("recorded: a ran again after 5", run.Hand.Export(story.Sequence));
     }
@@ -147,13 +147,13 @@ public sealed class QueuedJobTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Fast)]
-    public void After_the_weak_verdict_of_a_short_test_a_job_has_only_its_usual_time()
+    public void After_the_unclear_verdict_of_a_short_test_a_job_has_only_its_usual_time()
     {
         var run = new ScriptedRun(Queue).Play(Loss, "launch b=b");
 
         var test = run.Hand.Ask(new() { Timeout = TimeSpan.FromSeconds(2) });
 
-        Assert.Equal((Verdict.Weak, "Pass"), (test.Verdict, run.Play("wait 7", Retry).Outcome));
+        Assert.Equal((Verdict.Unclear, "Pass"), (test.Verdict, run.Play("wait 7", Retry).Outcome));
     }
 
     [Fact]

@@ -8,7 +8,7 @@ public sealed class SameWorkTests
     [InlineData("web@1 web@2", "disconnect", false)]
     [InlineData("web@1 web@2", "fail 1; launch web@3", true)]
     [InlineData("web@1 web@2 api@3", "fail 1; launch web@4", false)]
-    [InlineData("web@1 web@2 w-3@3", "fail 3; launch w-4@4", true)]
+    [InlineData("web@1 web@2 w-3@3", "fail 3; launch w-4@4", false)]
     public void A_pass_says_if_only_the_number_of_tasks_was_compared(
         string tasks, string script, bool isByNumber)
     {
@@ -19,9 +19,11 @@ public sealed class SameWorkTests
     }
 
     [Theory]
-    [InlineData("agents add; launch db.3; kill db.3", "Open FewerAfterKills")]
-    [InlineData("agents restart task:web.1 --down 5s; launch db.3; kill db.3", "Pass")]
-    [InlineData("fault add kill.lost; kill web.1; launch db.3; heal; kill web.1", "Pass")]
+    [InlineData("agents add; launch db.3; kill db.3", "Open WorkMissing")]
+    [InlineData(
+        "agents restart task:web.1 --down 5s; launch db.3; kill db.3", "Unclear HealthyTaskKilled")]
+    [InlineData(
+        "fault add kill.lost; kill web.1; launch db.3; heal; kill web.1", "Open VersionChanged")]
     public void A_further_task_joins_the_baseline_unless_it_may_be_a_replacement(
         string script, string expected)
     {

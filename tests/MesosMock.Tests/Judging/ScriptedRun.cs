@@ -44,7 +44,7 @@ internal sealed class ScriptedRun
 
     /// <summary>A story's verdict with its reason, such as <c>Fail WorkMissing</c>.</summary>
     public static string OutcomeOf(ActionStory story) =>
-        $"{story.Verdict} {(story.Judgement?.Problem ?? story.Judgement?.Weakness)?.Kind}".Trim();
+        $"{story.Verdict} {(story.Judgement?.Problem ?? story.Judgement?.Difference)?.Kind}".Trim();
 
     /// <summary>Plays steps that are separated by semicolons: actions, and the short forms in
     /// <see cref="Take"/>. <c>launch web.1 web.2=v2 web@x</c> launches three tasks named
@@ -62,10 +62,10 @@ internal sealed class ScriptedRun
     }
 
     /// <summary>Lets a judge of the test's own take the present tasks as its baseline.</summary>
-    public Judge BeginJudge(JudgeSettings settings, WorkComparison? earlier = null)
+    public Judge BeginJudge(JudgeSettings settings, ExpectedWork? earlier = null)
     {
         var judge = new Judge(Framework, settings, Simulator, new HealthHistory());
-        judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0, earlier);
+        judge.AssumeBaseline(learnsWork: true, earlier);
         return judge;
     }
 

@@ -9,7 +9,7 @@ public sealed class SecondRunTests
 
     [Theory]
     [InlineData(1, "Fail JobRepeated")]
-    [InlineData(20, "Weak JobRepeated")]
+    [InlineData(20, "Unclear JobRepeated")]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_queue_that_starts_over_fails_unless_it_was_idle(int pause, string expected)
     {
@@ -24,7 +24,7 @@ public sealed class SecondRunTests
 
     [Theory]
     [InlineData(2, Verdict.Fail)]
-    [InlineData(40, Verdict.Weak)]
+    [InlineData(40, Verdict.Unclear)]
     internal void A_copy_that_nobody_kills_may_be_speculative_only_if_the_first_run_was_slow(
         int age, Verdict expected)
     {

@@ -6,6 +6,7 @@ public sealed class ServiceGuessTests
 {
     private const string Two = "launch web.1 api.1; wait 20";
     private const string Killed = "Fail HealthyTaskKilled";
+    private const string Asked = "Unclear HealthyTaskKilled";
     private const string ApiRuns = "healthy = 'count(task(api*, state=RUNNING)) == 1'";
 
     [Theory]
@@ -16,48 +17,45 @@ public sealed class ServiceGuessTests
         AssertOutcome(expected, $"{Two}; {action}; disconnect; kill web.1; wait 2; launch web.2");
 
     [Theory]
-    [InlineData("LOST", false)]
-    [InlineData("FAILED", true)]
-    public void A_kill_after_a_broken_stream_does_not_fail_if_a_task_was_lost_meanwhile(
-        string state, bool fails)
+    [InlineData("LOST")]
+    [InlineData("FAILED")]
+    public void A_kill_after_a_broken_stream_may_be_a_gang_if_a_task_was_lost_meanwhile(
+        string state)
     {
         var run = new ScriptedRun().Play(Two, $"tasks force task:web.1 {state}; disconnect");
 
         run.Play("launch web.2; kill api.1; wait 2; launch api.2; wait 60");
 
-        Assert.Equal(fails, run.Outcome == Killed);
+        Assert.Equal(Asked, run.Outcome);
     }
 
     [Theory]
     [InlineData("pod", "Pass")]
-    [InlineData("launch", Killed)]
+    [InlineData("launch", Asked)]
     public void The_rest_of_a_pod_may_be_killed_after_one_of_its_tasks_has_ended(
         string launch, string expected) => AssertOutcome(
         expected,
         $"{launch} web.1 api.1; wait 20; finish web.1; disconnect; launch web.2; kill api.1; "
             + "wait 2; launch api.2");
 
-    [Theory]
-    [InlineData("disconnect", "Pass")]
-    [InlineData("", Killed)]
-    public void A_repeated_update_is_blamed_for_a_killed_replacement_only_on_an_unbroken_stream(
-        string action, string expected) => AssertOutcome(
-        expected,
-        $"{Two}; tasks duplicate all --for 15s; fail web.1; {action}; wait 1; launch web.2; "
+    [Fact]
+    public void A_repeated_update_is_no_reason_to_kill_a_replacement() => AssertOutcome(
+        Asked,
+        $"{Two}; tasks duplicate all --for 15s; fail web.1; wait 1; launch web.2; "
             + "kill web.2; wait 2; launch web.3");
 
     [Theory]
-    [InlineData(20, "Weak UpgradeUnfinished")]
+    [InlineData(20, "Unclear UpgradeUnfinished")]
     [InlineData(2, Killed)]
     public void Two_versions_excuse_a_kill_only_if_they_are_an_upgrade(
         int pause, string expected) => AssertOutcome(
         expected,
-        $"launch web.1 web.2; wait {pause}; launch web.3=v2; wait 2; disconnect; kill web.3; "
+        $"launch web.1 web.2; wait {pause}; launch web.3=v2; wait 2; disconnect; kill web.1; "
             + "wait 2; launch web.4=v2");
 
     [Theory]
     [InlineData(2, "Pass")]
-    [InlineData(20, "Weak AppGrown")]
+    [InlineData(20, "Unclear AppGrown")]
     public void A_framework_that_has_just_launched_its_services_may_add_more(
         int pause, string expected) => AssertOutcome(
         expected,

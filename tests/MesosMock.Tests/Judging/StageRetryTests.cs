@@ -23,11 +23,11 @@ public sealed class StageRetryTests
     [SampledTheory(1)]
     [InlineData(StageHabit.TriesStageAgain, "Pass", 0)]
     [InlineData(StageHabit.ExitsWithError, "Fail", 0)]
-    [InlineData(StageHabit.ForgetsOneJob, "Weak", 1)]
-    [InlineData(StageHabit.OnlyRecomputes, "Weak", 2)]
-    [InlineData(StageHabit.BeginsNextStage, "Weak", 2)]
-    [InlineData(StageHabit.BeginsNextStageOfRun, "Weak", 2)]
-    [InlineData(StageHabit.BeginsNextIteration, "Weak", 2)]
+    [InlineData(StageHabit.ForgetsOneJob, "Unclear", 1)]
+    [InlineData(StageHabit.OnlyRecomputes, "Unclear", 2)]
+    [InlineData(StageHabit.BeginsNextStage, "Unclear", 2)]
+    [InlineData(StageHabit.BeginsNextStageOfRun, "Unclear", 2)]
+    [InlineData(StageHabit.BeginsNextIteration, "Unclear", 2)]
     public async Task Only_the_next_try_of_its_stage_counts_as_the_retry_of_a_job(
         StageHabit habit, string expected, long lost)
     {

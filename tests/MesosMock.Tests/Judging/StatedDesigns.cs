@@ -136,7 +136,7 @@ public sealed partial class AgreementTests
 
     private static bool IsCertain(Judgement judgement) => judgement
         is { Verdict: not Verdict.Unclear, Unverified: [] }
-        && (judgement.Problem ?? judgement.Weakness) is null or { Guess: Guess.None };
+        && (judgement.Problem ?? judgement.Difference) is null or { Guess: Guess.None };
 
     internal static string Tell(Judgement[] judgements) => string.Join(
         " | ", judgements.Select(one => $"{one.Verdict} {one.Problem?.Text} {one.Doubt?.Text}"));

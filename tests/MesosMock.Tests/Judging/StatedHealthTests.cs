@@ -56,7 +56,8 @@ public sealed class StatedHealthTests
         var story = run.Act(Fail, 200);
 
         Assert.Equal(DoubtKind.UnhealthyBefore, story.Judgement!.Doubt?.Kind);
-        Assert.Equal("probe: degraded", story.Steps[^1].Text);
+        var output = Assert.Single(story.Steps, step => step.Text == "probe: degraded");
+        Assert.True(output.After < story.Steps[^1].After, "the output has moved in time");
         Assert.DoesNotContain("degraded", run.Export());
     }
 
@@ -80,7 +81,7 @@ public sealed class StatedHealthTests
     {
         var story = Start(new(Bug.ReplacesWithOtherApp, Purpose.Apps), "").Act(Fail, 130);
 
-        Assert.EndsWith("web: 2 running, not 3; api: 3, not 2", story.End);
+        Assert.Equal((Verdict.Fail, "web"), (story.Verdict, story.Judgement?.Problem?.App));
     }
 
     [Theory]

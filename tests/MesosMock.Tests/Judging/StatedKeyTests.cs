@@ -31,7 +31,8 @@ public sealed class StatedKeyTests
     {
         foreach (var guess in Enum.GetValues<Guess>().Except([Guess.None]))
         {
-            var problem = new Problem(ProblemKind.WorkMissing, "f") { Guess = guess, Found = 1 };
+            var problem =
+                new Problem(ProblemKind.WorkMissing, "f") { Guess = guess, Found = 1, App = "web" };
             var line = JudgementText.GuessOf(problem)[^1].Split("[framework] ")[1];
             var cluster = new TestCluster();
 

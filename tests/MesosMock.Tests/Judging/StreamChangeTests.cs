@@ -43,7 +43,7 @@ public sealed class StreamChangeTests
         judge.Poll(HostFacts.Unknown);
 
         Assert.Single(judge.Jobs.Account.Repeats);
-        Assert.Equal(weakness, judge.Weakness?.Kind);
+        Assert.Equal(weakness, judge.Differences.SingleOrDefault()?.Kind);
     }
 
     [Fact]
@@ -84,7 +84,7 @@ public sealed class StreamChangeTests
     {
         var settings = new JudgeSettings { Kind = FrameworkKind.Queue };
         var judge = new Judge(_framework.Record, settings, _cluster.Simulator, new HealthHistory());
-        judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
+        judge.AssumeBaseline(learnsWork: true);
         return judge;
     }
 

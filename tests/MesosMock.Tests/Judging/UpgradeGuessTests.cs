@@ -6,7 +6,7 @@ public sealed class UpgradeGuessTests
 {
     [Theory]
     [InlineData("broker-1.2", "Pass")]
-    [InlineData("broker-0.2", "Weak UpgradeUnfinished")]
+    [InlineData("broker-0.2", "Unclear UpgradeUnfinished")]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_second_broker_with_its_own_name_and_command_is_no_upgrade_of_the_first(
         string second, string expected) =>
@@ -14,13 +14,13 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData(2, "Pass")]
-    [InlineData(20, "Weak UpgradeUnfinished")]
+    [InlineData(20, "Unclear UpgradeUnfinished")]
     public void Two_versions_that_run_side_by_side_from_the_start_are_no_upgrade(
         int pause, string expected) =>
         AssertOutcome(expected, $"launch web.1 web.2; wait {pause}; launch web.3=v2", "disconnect");
 
     [Theory]
-    [InlineData(2, "Weak FewerAfterKills")]
+    [InlineData(2, "Unclear FewerAfterKills")]
     [InlineData(20, "Pass")]
     public void A_second_task_right_after_the_first_is_an_instance_that_does_not_replace_it(
         int pause, string expected) => AssertOutcome(
@@ -30,7 +30,7 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData("kill web.2", "Pass")]
-    [InlineData("fail web.2", "Weak FewerAfterUpgrade")]
+    [InlineData("fail web.2", "Unclear FewerAfterUpgrade")]
     public void An_upgrade_is_not_complete_if_its_old_tasks_have_only_failed(
         string end, string expected) => AssertOutcome(
         expected,
@@ -39,7 +39,7 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData("", "Pass")]
-    [InlineData("kill web.4", "Weak FewerAfterKills")]
+    [InlineData("kill web.4", "Unclear FewerAfterKills")]
     public void An_upgrade_that_was_over_before_the_failure_does_not_restore_its_old_number(
         string harm, string expected) => AssertOutcome(
         expected,
@@ -48,7 +48,7 @@ public sealed class UpgradeGuessTests
 
     [Theory]
     [InlineData(20, "Pass")]
-    [InlineData(2, "Weak FewerAfterKills")]
+    [InlineData(2, "Unclear FewerAfterKills")]
     [Trait(Tier.Name, Tier.Fast)]
     public void An_upgrade_need_not_replace_a_task_that_was_scaled_down_long_before(
         int pause, string expected) => AssertOutcome(
@@ -57,7 +57,7 @@ public sealed class UpgradeGuessTests
         "fail web.1; wait 1; launch web.5=v2; kill web.2");
 
     [Theory]
-    [InlineData("db.5", "Weak FewerAfterKills")]
+    [InlineData("db.5", "Unclear FewerAfterKills")]
     [InlineData("web.5", "Fail WorkMissing")]
     public void The_extra_task_of_a_rolling_restart_does_not_excuse_a_task_that_stays_lost(
         string next, string expected) => AssertOutcome(
@@ -72,8 +72,8 @@ public sealed class UpgradeGuessTests
         "fail db.1; expect set replicas=4; kill web.2; wait 1; launch db.5");
 
     [Theory]
-    [InlineData("launch db.6", "Weak FewerAfterKills")]
-    [InlineData("launch db.6 db.7", "Fail WorkTwice")]
+    [InlineData("launch db.6", "Unclear FewerAfterKills")]
+    [InlineData("wait 8; launch db.6 db.7", "Fail WorkTwice")]
     [InlineData("launch db.6; fault add task.stuck-staging; launch web-7", "Unclear TaskStarting")]
     public void A_rolling_restart_explains_fewer_tasks_only_if_nothing_else_is_amiss(
         string next, string expected)
@@ -95,12 +95,12 @@ public sealed class UpgradeGuessTests
 
         run.Play("fail db.1; kill web.2; wait 1; launch db.5");
 
-        Assert.Equal(ProblemKind.FewerAfterKills, run.Hand.Ask(steady).Weakness?.Kind);
+        Assert.Equal(ProblemKind.FewerAfterKills, run.Hand.Ask(steady).Difference?.Kind);
     }
 
     [Theory]
     [InlineData("launch web.4=v2", "Pass")]
-    [InlineData("", "Weak FewerAfterKills")]
+    [InlineData("", "Unclear FewerAfterKills")]
     public void An_upgrade_may_kill_a_task_that_came_back_long_before(
         string launch, string expected) => AssertOutcome(
         expected,

@@ -7,6 +7,8 @@ namespace MesosMock.Tests.Judging;
 public sealed class UpgradeTests
 {
     private const string Short = "timeout = '30s'";
+    private const string Upgrades = "apps.shop.versions = 'rolling'";
+    private const string Restarts = "replicas = 3\nreplaces_healthy_tasks = true";
     private const string FailOld = "tasks force task:{task} FAILED";
     private const string FailNew = "tasks force task:{newest} FAILED";
     private const string Kill = "agents kill task:{task} --detect 1s";
@@ -49,9 +51,9 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(1, "replaces_healthy_tasks = true", "Pass")]
-    [InlineData(1, "", "Weak")]
+    [InlineData(1, "", "Unclear")]
     [InlineData(0, "replaces_healthy_tasks = true", "Pass")]
-    [InlineData(0, "", "Weak")]
+    [InlineData(0, "", "Unclear")]
     [InlineData(1, "replaces_healthy_tasks = false", "Fail")]
     public void An_upgrade_that_begins_right_after_a_failover_needs_a_statement(
         int extra, string statement, string expected)
@@ -60,16 +62,16 @@ public sealed class UpgradeTests
 
         var story = Act(run, "master failover --gap 2s");
 
-        var namesKey = story.End.Contains("set replaces_healthy_tasks");
-        Assert.Equal((expected, expected == "Weak"), ($"{story.Verdict}", namesKey));
+        var namesKey = story.End.Contains("apps.shop.versions = \"rolling\"");
+        Assert.Equal((expected, expected == "Unclear"), ($"{story.Verdict}", namesKey));
     }
 
     [Theory]
     [InlineData(RollingBug.None, 3, "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, 1, "Pass recovered.*1 of 1 running")]
     [InlineData(RollingBug.None, 12, "Pass recovered.*12 of 12 running")]
-    [InlineData(RollingBug.StopsLaunchingAtFailure, 3, "Fail .*missing")]
-    [InlineData(RollingBug.WantsOneLessAtFailure, 3, "Weak .*shrank from 4 to 2")]
+    [InlineData(RollingBug.StopsLaunchingAtFailure, 3, "Unclear .*is unfinished")]
+    [InlineData(RollingBug.WantsOneLessAtFailure, 3, "Unclear .*runs 2 of 3 tasks")]
     public void The_extra_task_is_not_missing_once_the_upgrade_is_complete(
         RollingBug bug, int replicas, string expected)
     {
@@ -83,12 +85,12 @@ public sealed class UpgradeTests
     [Theory]
     [InlineData(RollingBug.None, "", "Pass recovered.*3 of 3 running")]
     [InlineData(RollingBug.None, "replicas = 3", "Pass recovered")]
-    [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Weak .*upgrade.*set replicas")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "", "Fail .*upgrade of shop is unfinished")]
     [InlineData(RollingBug.WaitsForKillOfUnreachable, "replicas = 3", "Fail .*4 tasks running")]
     public void An_upgrade_that_hangs_after_an_early_failure_does_not_pass(
         RollingBug bug, string statement, string expected)
     {
-        var run = new RollingDesign(bug, 11).Start(8, $"{Short}\n{statement}");
+        var run = new RollingDesign(bug, 11).Start(8, $"{Short}\n{Upgrades}\n{statement}");
 
         var story = Act(run, Kill);
 
@@ -96,13 +98,13 @@ public sealed class UpgradeTests
     }
 
     [Theory]
-    [InlineData("nothing", RollingBug.None, "", "Weak .*shrank from 4 to 3")]
-    [InlineData("port", RollingBug.None, "", "Weak .*shrank from 4 to 3")]
-    [InlineData("nothing", RollingBug.None, "replicas = 3", "Pass")]
+    [InlineData("nothing", RollingBug.None, "", "Unclear .*killed a healthy task")]
+    [InlineData("port", RollingBug.None, "", "Unclear .*killed a healthy task")]
+    [InlineData("nothing", RollingBug.None, Restarts, "Pass")]
     [InlineData("nothing", RollingBug.StopsLaunchingAtFailure, "", "Fail")]
-    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "", "Weak .*shrank from 4 to 2")]
-    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "replicas = 3", "Fail")]
-    public void A_rolling_restart_without_versions_is_weak_unless_the_replicas_are_stated(
+    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, "", "Unclear .*killed a healthy task")]
+    [InlineData("nothing", RollingBug.WantsOneLessAtFailure, Restarts, "Fail")]
+    public void A_rolling_restart_without_versions_is_unclear_unless_it_is_stated(
         string marking, RollingBug bug, string statement, string expected)
     {
         var run = new RollingDesign(bug, 20) { Marking = marking }.Start(23, statement);
@@ -114,7 +116,7 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(RollingBug.None, "Pass")]
-    [InlineData(RollingBug.WantsOneLessAtFailure, "Weak")]
+    [InlineData(RollingBug.WantsOneLessAtFailure, "Fail")]
     public void An_upgrade_that_has_added_a_replica_must_keep_it(RollingBug bug, string expected)
     {
         var run = new RollingDesign(bug, 20) { Growth = 1 }.Start(44);
@@ -136,7 +138,7 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(RollingBug.None, "Pass")]
-    [InlineData(RollingBug.StopsKillingAtFailure, "Weak .*upgrade is unfinished.*set healthy")]
+    [InlineData(RollingBug.StopsKillingAtFailure, "Unclear the upgrade of shop is unfinished")]
     public void An_upgrade_that_stops_with_the_right_number_of_tasks_does_not_pass(
         RollingBug bug, string expected)
     {
@@ -165,8 +167,8 @@ public sealed class UpgradeTests
     [InlineData(RollingBug.None, 1, "Pass")]
     [InlineData(RollingBug.None, 2, "Pass")]
     [InlineData(RollingBug.None, 5, "Pass")]
-    [InlineData(RollingBug.KillsOldestAtFailure, 2, "Fail")]
-    [InlineData(RollingBug.KillsOldestAtFailure, 5, "Weak")]
+    [InlineData(RollingBug.KillsOldestAtFailure, 2, "Unclear")]
+    [InlineData(RollingBug.KillsOldestAtFailure, 5, "Unclear")]
     public void A_command_that_differs_at_each_launch_is_no_upgrade(
         RollingBug bug, int replicas, string expected)
     {
@@ -177,12 +179,12 @@ public sealed class UpgradeTests
 
     [Theory]
     [InlineData(RollingBug.None, "Pass")]
-    [InlineData(RollingBug.WaitsForKillOfUnreachable, "Weak")]
+    [InlineData(RollingBug.WaitsForKillOfUnreachable, "Fail")]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_test_judges_an_upgrade_that_begins_during_its_recovery(
         RollingBug bug, string expected)
     {
-        var run = new RollingDesign(bug, 28).Start(20);
+        var run = new RollingDesign(bug, 28).Start(20, Upgrades);
 
         var test = run.ExpectRecovery(60, "agents kill agent({agent}) --detect 1s");
 

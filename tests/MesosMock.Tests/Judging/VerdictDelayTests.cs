@@ -29,7 +29,7 @@ public sealed class VerdictDelayTests
         var run = new HandRun(new(Purpose: Purpose.Queue), options, seconds: 10);
         var simulator = run.Cluster.Simulator;
         var judge = new Judge(simulator.FrameworkTable.Known.Single(), new(), simulator, new());
-        judge.AssumeBaseline(learnsWork: true, earlierReplicas: 0);
+        judge.AssumeBaseline(learnsWork: true);
         judge.OnAction();
 
         judge.Poll(HostFacts.Unknown);

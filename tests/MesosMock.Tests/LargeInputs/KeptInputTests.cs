@@ -89,12 +89,12 @@ public sealed class KeptInputTests : IDisposable
         }
 
         var tasks = _cluster.Cluster.Simulator.FrameworkTable.Known.First().CompletedTasks.ToList();
-        var before = tasks.ConvertAll(task => ServiceCopies.WorkOf(task).Command);
+        var before = tasks.ConvertAll(task => TaskVersion.TextOf(task, VersionPart.Command));
 
         RunTasks("command");
 
         Assert.All(tasks, task => Assert.True(task.Info.Command?.Value?.Length <= 1_000));
-        Assert.Equal(before, tasks.Select(task => ServiceCopies.WorkOf(task).Command));
+        Assert.Equal(before, tasks.Select(task => TaskVersion.TextOf(task, VersionPart.Command)));
         Assert.NotEqual(before[0], before[1]);
     }
 

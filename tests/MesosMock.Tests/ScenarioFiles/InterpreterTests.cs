@@ -96,7 +96,8 @@ public sealed class InterpreterTests
         stage.World.Launch("b.2", "b");
 
         Assert.Equal("pass pass fail: 1", stage.Finish());
-        Assert.Contains("not steady: b.1, b.2 run for the same work", Details(stage, 2));
+        Assert.Contains(
+            "not steady: a did not run again: 1 task running, not 2", Details(stage, 2));
     }
 
     [Fact]

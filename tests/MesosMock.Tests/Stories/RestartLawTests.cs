@@ -104,7 +104,7 @@ public sealed class RestartLawTests
         run.Act("expect set run_for=8s", 30);
         run.AwaitRunningTask();
         var before = run.Act(Fail, 0);
-        for (var i = 0; i < 200 && before.Judgement?.Weakness is null; i++)
+        for (var i = 0; i < 200 && before.Judgement?.Difference is null; i++)
         {
             before = run.Wait(1);
         }
@@ -114,7 +114,7 @@ public sealed class RestartLawTests
 
         Assert.True(after.Verdict == Verdict.Weak, after.End);
         Assert.EndsWith("; then flawed disconnected", after.Summary);
-        Assert.Equal(before.Judgement?.Weakness?.Text, after.Judgement?.Weakness?.Text);
+        Assert.Equal(before.Judgement?.Difference?.Text, after.Judgement?.Difference?.Text);
     }
 
     [Theory]

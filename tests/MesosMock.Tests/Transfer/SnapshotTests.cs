@@ -92,6 +92,7 @@ public sealed class SnapshotTests
     [InlineData("ratio set failed=0.25 next_state=uniform(1s,9s) for 30s")]
     [InlineData("tasks stick task(t-1) --for 30s")]
     [InlineData("fault add agent.black-hole --target agent(S1) --probability 0.5")]
+    [InlineData("expect set apps.a.replicas=per-agent apps.b.replicas=0 run_for.t-*=9s")]
     [InlineData("time speed 3x")]
     [InlineData("time pause")]
     [InlineData("master failover")]

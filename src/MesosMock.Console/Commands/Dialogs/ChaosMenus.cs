@@ -85,7 +85,8 @@ internal static class ChaosMenus
         MenuEntry[] entries = [.. infos.Select(info => EntryOf(info, noun, ids, context))];
         var title = $"actions on {NamesOf(noun, ids, context).Long}";
         var usualCount = usual.Count();
-        others = [FailoverEntryOf(context), .. others];
+        var ofJobs = kind == TargetKind.Task ? JobPatternForm.EntriesOf(ids, context) : [];
+        others = [.. ofJobs, FailoverEntryOf(context), .. others];
         MenuEntry[] all = [.. entries[..usualCount], .. others, .. entries[usualCount..]];
         context.Check(all);
 

@@ -20,11 +20,11 @@ internal static class ExpectationForm
             return;
         }
 
-        var newest = view.StoriesByLastAction is [.., var story] ? story : null;
         Row[] rows =
         [
             .. MainRowsOf(expectation, view),
-            .. FurtherRowsOf(expectation.Stated, newest?.Judgement?.Weakness),
+            .. FurtherRowsOf(expectation.Stated),
+            .. AppRowsOf(expectation.Stated),
         ];
 
         List<FormField> fields = [.. rows.Select(row => row.Field with { Help = HelpOf(row) })];
@@ -33,9 +33,8 @@ internal static class ExpectationForm
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
         }
 
-        var offered = ExpectationKeys.HasLastingProblem(context)
-            ? FrameworkDesign.TimeoutKey
-            : ExpectationKeys.FindDecidingKey(view) ?? ExpectationKeys.FindGuessedKey(newest);
+        var offered =
+            ExpectationKeys.HasLastingProblem(context) ? FrameworkDesign.TimeoutKey : null;
         context.Open(new Form(Title, fields, texts => Send(rows, texts, context))
         {
             First = Math.Max(0, Array.FindIndex(rows, row => row.Key == offered)),
@@ -83,11 +82,11 @@ internal static class ExpectationForm
                 Mark($"{expectation.Services}", stated.Replicas is not null, Guessed))),
             new(FrameworkDesign.RetriesJobsKey, new(
                 "retries failed jobs",
-                "yes if a lost job must run again, else no; if guessed, a lost job is only weak",
-                WordOf(stated.RetriesJobs, unstated: Yes + Guessed))),
+                "yes if a lost job must run again, else no; if empty, its story asks",
+                WordOf(stated.RetriesJobs, unstated: NotStated))),
             new(FrameworkDesign.RepeatsJobsKey, new(
                 "may rerun finished jobs",
-                "yes if a finished job may run again, else no; if empty, the mock guesses",
+                "yes if a finished job may run again, else no; if empty, its story asks",
                 WordOf(stated.RepeatsJobs, unstated: NotStated))),
             new(FrameworkDesign.TimeoutKey, new(
                 "must recover within",
@@ -96,18 +95,16 @@ internal static class ExpectationForm
         ];
     }
 
-    private static Row[] FurtherRowsOf(FrameworkDesign stated, Problem? weakness) =>
+    private static Row[] FurtherRowsOf(FrameworkDesign stated) =>
     [
         new(FrameworkDesign.HealthyKey, new(
             "healthy when (expression)",
-            weakness is { IsOfNumber: true, DecidingKey: not null }
-                ? $"the weak story would pass with {JudgementText.AllowNumberOf(weakness).Value}"
-                : "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
+            "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
             stated.Healthy ?? NotStated)),
         new(FrameworkDesign.ReplacesHealthyTasksKey, new(
             "may replace healthy tasks",
             "yes if it kills or copies running tasks by design, as in an upgrade",
-            WordOf(stated.ReplacesHealthyTasks, unstated: No + Guessed))),
+            WordOf(stated.ReplacesHealthyTasks, unstated: NotStated))),
         new(FrameworkDesign.UnreachableWaitKey, new(
             "replaces unreachable after",
             "how long it waits before it replaces an unreachable task, such as 5m",
@@ -124,6 +121,15 @@ internal static class ExpectationForm
                 stated.CalmTime != FrameworkDesign.CalmTimeDefault,
                 Default))),
     ];
+
+    /// <summary>The user's answers share one field, so that the form fits a small screen.</summary>
+    private static Row[] AppRowsOf(FrameworkDesign stated)
+    {
+        var pairs = string.Join(' ', stated.Apps.SelectMany(one => one.Pairs));
+        const string Help = "your answers and other keys of apps; delete one to take it back";
+
+        return pairs is "" ? [] : [new(AppDesign.Table, new("about single apps", Help, pairs))];
+    }
 
     /// <summary>Only <c>grade</c> waits for the end of the work. Without that, a queue and a batch
     /// framework look the same.</summary>
@@ -155,7 +161,8 @@ internal static class ExpectationForm
         [
             .. from pair in rows.Zip(texts)
                where pair.Second != pair.First.Field.Preset
-               select $"{pair.First.Key}={ChaosRequest.Quote(ValueOf(pair.First, pair.Second))}",
+               from word in WordsOf(pair.First, pair.Second)
+               select word,
         ];
         var line = $"{SetExpectation.Name} {string.Join(' ', pairs)}";
         if (pairs is not [] && save == Yes)
@@ -179,6 +186,24 @@ internal static class ExpectationForm
 
         context.Act(line);
         context.Act(SetExpectation.SaveName);
+    }
+
+    /// <summary>The words of the action for a changed field.</summary>
+    private static IEnumerable<string> WordsOf(Row row, string text)
+    {
+        if (row.Key != AppDesign.Table)
+        {
+            return [$"{row.Key}={ChaosRequest.Quote(ValueOf(row, text))}"];
+        }
+
+        var before = row.Field.Preset.Split(' ');
+        var typed = text.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        var deleted = before.Select(KeyOf).Except(typed.Select(KeyOf));
+
+        return typed.Where(word => !before.Contains(word))
+            .Concat(deleted.Select(key => $"{key}={FrameworkDesign.Unstated}"));
+
+        static string KeyOf(string pair) => pair.Split('=')[0];
     }
 
     /// <summary>A field's text as a value of the action. An edited text may still have its mark.

@@ -40,9 +40,12 @@ internal sealed class StoryPage(StoryEntry first, ConsoleContext context) : Page
             lines.AddRange(told.Steps.Select(StoryText.LineOf));
         }
 
+        var question = AnswerKeys.FindIn(_entry);
+        var answers = question is null ? [] : AnswerKeys.Describe(question, context);
         if (_entry.Run is { } run)
         {
             lines.Add(CheckText.LineOf(run));
+            lines.AddRange(answers);
             if (run == context.Checks.Current && context.Checks.Suggest() is { } next)
             {
                 lines.Add(new TextLine().Add("  ").Add(next).Finish());
@@ -51,6 +54,7 @@ internal sealed class StoryPage(StoryEntry first, ConsoleContext context) : Page
         else if (_entry.Story is { } story)
         {
             lines.Add(_entry.Verdict.Whole);
+            lines.AddRange(answers);
             if (StoryText.DetailsOf(story, view) is { } details)
             {
                 lines.Add(details);
@@ -69,13 +73,16 @@ internal sealed class StoryKeys(ConsoleContext context, Func<StoryEntry?> findEn
     private const char Timeline = '8';
 
     /// <summary>The selected story, if the mock still has it; else null.</summary>
-    private ActionStory? Story =>
-        findEntry() is { } entry ? context.Verdicts.FindNewest(entry)?.Story : null;
+    private StoryEntry? Entry =>
+        findEntry() is { } entry ? context.Verdicts.FindNewest(entry) : null;
+
+    private ActionStory? Story => Entry?.Story;
 
     private bool HasProcess => context.View?.Scheduler is not null;
 
     public KeyBinding[] Create() =>
     [
+        .. AnswerKeys.Create(() => context.IsReadOnly ? null : AnswerKeys.FindIn(Entry)),
         new(SchedulerKeys.Replay, ".", "replays the selected story", _ => Replay())
         {
             PageLabel = "replay",

@@ -45,55 +45,10 @@ internal static class ExpectationKeys
         context.Act($"{SetExpectation.Name} {FrameworkDesign.TimeoutKey}={timeout}");
     }
 
-    /// <summary>The unstated key that would make the newest story a pass or a failure; null unless
-    /// that story is weak for what may be a design.</summary>
-    public static string? FindDecidingKey(ClusterView view)
-    {
-        if (view.StoriesByLastAction is not [.., { Verdict: Verdict.Weak } story])
-        {
-            return null;
-        }
-
-        var name = story.Judgement?.Weakness?.DecidingKey;
-        if (name is null || ExpectationKey.Find(name) is not { } key)
-        {
-            return null;
-        }
-
-        var stated = view.Options.Design;
-        var isUnstated = key.Write(stated, FrameworkDesign.Unstated) == stated;
-        return isUnstated ? name : null;
-    }
-
-    /// <returns>Null unless a story has failed by a guess that a key would replace.</returns>
-    public static string? FindGuessedKey(ActionStory? story) => story is { Verdict: Verdict.Fail }
-        ? JudgementText.AdviceOf(story.Judgement?.Problem)?.Key
-        : null;
-
-    /// <summary>The hint for a user who would otherwise wait in vain, or get no clear verdict; null
-    /// for none.</summary>
+    /// <summary>The hint for a user who would otherwise wait in vain; null for none.</summary>
     public static ToneText? SuggestUrgently(ConsoleContext context)
     {
-        if (context.IsReadOnly || context.View is not { } view)
-        {
-            return null;
-        }
-
-        // A batch framework may have left by now. The statement then counts for its replay.
-        if (context.Checks.Playing is null && FindDecidingKey(view) is { } key)
-        {
-            var what = key switch
-            {
-                FrameworkDesign.RetriesJobsKey => "whether jobs are retried",
-                FrameworkDesign.RepeatsJobsKey => "whether jobs are repeated",
-                FrameworkDesign.HealthyKey => "when it is healthy",
-                FrameworkDesign.TimeoutKey => "a longer time limit",
-                _ => key,
-            };
-            return SchedulerKeys.HintBeforeVerdict(context, (Name, $"to set {what}"));
-        }
-
-        if (!CanChange(context))
+        if (context.IsReadOnly || context.View is not { Tested.Framework: not null } view)
         {
             return null;
         }
@@ -115,7 +70,4 @@ internal static class ExpectationKeys
             ? context.Hints.Offer((Name, "to let the tasks finish; now they run for ever"))
             : null;
     }
-
-    private static bool CanChange(ConsoleContext context) =>
-        !context.IsReadOnly && context.View?.Tested?.Framework is not null;
 }

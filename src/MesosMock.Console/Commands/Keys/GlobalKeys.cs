@@ -45,6 +45,7 @@ internal static class GlobalKeys
         new(Suggested, "A", "runs the suggested action, or else turns the time limits off or on",
             context => context.RunSuggestion()),
         ExpectationKeys.Create(),
+        .. AnswerKeys.Create(() => app.Deck.IsZoomed ? null : AnswerKeys.FindNewest(app.Context)),
         new(Trial, "X", "lists checks to play, with their verdicts", ChecksDialog.Open),
         new("time", "T", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", context))),

@@ -461,8 +461,12 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
             context => ChooseColumns(selected: 0, context)),
         KeyBinding.Rare("next-match", "n", "goes to the next match of the last filter or search",
             context => FindNext(step: 1, context)),
-        KeyBinding.Rare("previous-match", "N", "goes to the previous match",
-            context => FindNext(step: -1, context)),
+        new("previous-match", "N", "goes to the previous match",
+            context => FindNext(step: -1, context))
+        {
+            IsRare = true,
+            Applies = () => _lastFilter is not "" || !IsBesideQuestion(),
+        },
     ];
 
     private void ToggleMarkAndMoveDown()

@@ -253,7 +253,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
     {
         var problems = view.Stories
             .Where(story => story.ShownVerdict is Verdict.Weak or Verdict.Fail)
-            .SelectMany(story => new[] { story.Judgement?.Problem, story.Judgement?.Weakness });
+            .SelectMany(story => new[] { story.Judgement?.Problem, story.Judgement?.Difference });
         return problems.Any(one => one?.Damage == Damage.Twice && one.Framework == Health?.Name)
             || Health is null or { State: HealthState.Failing, Problem.Damage: Damage.Twice };
     }

@@ -4,7 +4,7 @@ using MesosMock.Simulation.Master;
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The checks of <c>grade</c> that show the same mistake of the framework.</summary>
-/// <param name="Checks">The checks, failed before weak, and the simplest first.</param>
+/// <param name="Checks">The checks, failed before unclear and weak, the simplest first.</param>
 /// <param name="Handled">The task terminations after which the framework launched a replacement, in
 /// any check.</param>
 internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd> Handled)
@@ -17,7 +17,7 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
     /// for none.</summary>
     public Cause? Alternative { get; init; }
 
-    public bool IsBlamed => Simplest.Verdict is Verdict.Fail or Verdict.Weak;
+    public bool IsBlamed => Simplest.Judgement.IsRemarkable;
 
     /// <summary>Groups the noteworthy <c>grade</c> checks by cause, the worst first. Each known
     /// failure of the baseline file stays apart, and comes last.</summary>
@@ -30,6 +30,7 @@ internal sealed record Cause(IReadOnlyList<Blame> Checks, IReadOnlyList<TaskEnd>
         ];
         var blames = grade.Noteworthy
             .OrderBy(result => (result.Verdict != Verdict.Fail, grade.Unplanned.Contains(result)))
+            .ThenBy(result => !result.IsAsked)
             .ThenBy(ComplexityOf)
             .Select(result => new MistakeFinder(result, handled).Find())
             .ToList();

@@ -51,7 +51,7 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
             return Found(MistakeKind.ReactedToLongJob, last: null);
         }
 
-        var found = result.Verdict == Verdict.Unclear
+        var found = result.IsBroken
             ? null
             : FindExit() ?? FindWrongStreamId() ?? FindRule(IsRootError) ?? FindAfterRemoval()
                 ?? FindByJob() ?? FindByDamage() ?? FindRule(HasDecided)
@@ -77,7 +77,8 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
     private bool HasDecided(ProvenFinding proven) => proven.Finding.Rule == result.Rule;
 
     private bool ExplainsWeakness(ProvenFinding proven) =>
-        result.Verdict == Verdict.Weak && proven.Finding.Severity == Severity.Warning;
+        result is { Verdict: Verdict.Weak } or { IsAsked: true }
+        && proven.Finding.Severity == Severity.Warning;
 
     private Blame Found(MistakeKind kind, JournalEntry? last, string fault = "") =>
         new(result, new Mistake(kind) { Fault = fault }, last);
@@ -91,7 +92,7 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
             : null;
         var mistake = new Mistake(MistakeKind.Other)
         {
-            Fault = result.Verdict == Verdict.Unclear ? "" : result.Fault,
+            Fault = result.IsBroken ? "" : result.Fault,
             Symptom = result.Symptom,
         };
         return new(result, mistake, call);
@@ -227,7 +228,8 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
         { Rule: "OFFER-HELD" } => HeldOffers with { Last = FindRule(HasDecided)?.Last },
         { Rule: "LAUNCH-UNCONFIRMED" } => FindUnconfirmedLaunch(),
         { Rule: "RECON-MISSING" } => Found(MistakeKind.NoExplicitReconcile, LastSubscribed),
-        { Damage: Damage.Lost } or { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost } =>
+        { Damage: Damage.Lost }
+            or { Damage: null, Problem: { Damage: Damage.Lost, IsOnlySlow: false } } =>
             FindMissingWork(),
         { WeakReason: WeakReason.Slow, Rule: null } => FindDelay(),
         { Verdict: Verdict.Weak, Rule: null } => FindAwaitedReconcile(),
@@ -291,7 +293,12 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
             .Where(added => !IsUnmetStatement || twice.Contains(added.Task))
             .Where(added => !IsOfJobs || ids.Contains(added.Task))
             .OrderByDescending(added => ids.Contains(added.Task));
-        return additions.ToList() is [var (_, accept), ..] ? BlameLaunch(accept) : null;
+
+        // The verdict on a copy may come before the first update about it.
+        var isCopied = result.Problem is { Kind: ProblemKind.HealthyTaskCopied };
+        var unconfirmed = isCopied ? _ends.UnconfirmedAccept : null;
+        var launch = additions.ToList() is [var (_, first), ..] ? first : unconfirmed;
+        return launch is { } accept ? BlameLaunch(accept) : null;
     }
 
     private Blame BlameLaunch(JournalEntry accept)

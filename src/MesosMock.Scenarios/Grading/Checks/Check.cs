@@ -171,7 +171,7 @@ internal enum Ending
     Steady,
 
     /// <summary>At the end of the check the framework must be steady. If it is still waiting for
-    /// its work, the verdict is weak.</summary>
+    /// its work, the verdict is unclear.</summary>
     SteadyOrWaiting,
 
     /// <summary>At the end of the check only its steps' own conditions must hold. The framework may

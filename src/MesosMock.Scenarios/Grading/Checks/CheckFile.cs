@@ -133,7 +133,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// recover.</summary>
     public bool IsTimeoutTooShort => ProfileTimeout < check.TimeoutOfFull;
 
-    /// <summary>Whether a framework that is still waiting at the end is only judged weak.</summary>
+    /// <summary>Whether a framework that is still waiting at the end may do so by design.</summary>
     public bool MayWait => IsTimeoutTooShort || LosesData
         || (check.Ending == Ending.SteadyOrWaiting && (check.HitsAgents ? !IsWaitStated : !IsJob));
 
@@ -148,7 +148,7 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
     /// </summary>
     public FrameworkDesign Design => plan.Design with
     {
-        GangSize = facts.IsGang ? facts.GangSize : plan.Design.GangSize,
+        GangSize = facts.IsGang && !facts.IsGangAsked ? facts.GangSize : plan.Design.GangSize,
         Replicas = check.IsFromStart ? facts.AddTo(plan.Design).Replicas : plan.Replicas,
     };
 
@@ -161,7 +161,9 @@ internal sealed class CheckFile(Check check, FrameworkFacts facts, GradePlan pla
 
     private TimeSpan FirstTaskTimeout => TimeSpan.FromMinutes(1) + (2 * facts.FirstTaskTime);
 
-    private TimeSpan UnreachableWait => plan.Design.UnreachableWait ?? TimeSpan.Zero;
+    private TimeSpan UnreachableWait => plan.Design.Apps.Select(app => app.Keys.UnreachableWait)
+        .Append(plan.Design.UnreachableWait)
+        .Max() ?? TimeSpan.Zero;
 
     private bool IsWaitStated => plan.Design.UnreachableWait is not null;
 

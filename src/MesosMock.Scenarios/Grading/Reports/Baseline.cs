@@ -72,7 +72,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
 
         if (result.Verdict == Verdict.Unclear)
         {
-            return known.Verdict == word ? known : null;
+            // A question is milder than any failure, and a stored file may list it as weak.
+            return known.Verdict == word || result.IsAsked ? known : null;
         }
 
         var actualRank = Array.IndexOf(Scale, word);
@@ -88,7 +89,8 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         foreach (var result in grade.Checks)
         {
             var id = result.Check.Id;
-            if (grade.Fails(result) && WordOf(result) is { } word)
+            var isNewQuestion = result.IsAsked && !entries.ContainsKey(id);
+            if ((grade.Fails(result) || isNewQuestion) && WordOf(result) is { } word)
             {
                 entries[id] = new KnownFailure(word, entries.GetValueOrDefault(id)?.Because ?? "");
             }

@@ -10,6 +10,7 @@ internal sealed class CheckSentences(
     public const string NoFinding = "no error and no warning";
 
     private const string Policy = "that may be its policy";
+    private const string Allowed = $"[{FrameworkDesign.Table}] allows that";
     private const string GaveUp = "the framework gave up or crashed";
 
     // A recovery faster than this is reported as immediate.
@@ -89,16 +90,22 @@ internal sealed class CheckSentences(
         CheckReason.UnmetNeed(var step) => ExplainUnmetNeed(step),
         CheckReason.UnmetClaim(var step, var source) =>
             Explain(step, source) + DescribeLaunches(judged.Damage),
-        CheckReason.WeakJob(var weakness) => JudgementText.OfWeakness(weakness),
+        CheckReason.Differs(var difference) => difference.Text,
         CheckReason.LongJobs(var failure) =>
-            $"{Describe(failure)}; the check kept its jobs running, so {Policy} for slow jobs",
+            $"{Describe(failure)}; the check kept its jobs running, "
+                + (judged.IsAsked ? $"so {Policy} for slow jobs" : $"and {Allowed}"),
+        CheckReason.MayBeOtherJob =>
+            "the mock cannot tell the retry of a job that came back from another job",
+        CheckReason.Stated(var problem) => $"{problem.Text}; {Allowed}",
+        CheckReason.RefusedJobs =>
+            "it did not retry a job after TASK_ERROR, which says that it would be refused again",
         CheckReason.NoRetry => "it does not retry a failed job, and launched no other",
         CheckReason.Slow(var step) => DescribeSlowness(step),
         CheckReason.Harmed(var problem) => problem.Text,
         CheckReason.OpenProblem(var problem) => Describe(problem),
         CheckReason.NotRelaunched(var problem) => $"{Describe(problem)}; {DescribeOffers()}",
         CheckReason.MayBePolicy(var problem) => $"{Describe(problem)}; {DescribePolicy()}",
-        CheckReason.FailedLiveness liveness => Describe(liveness, judged.Verdict),
+        CheckReason.FailedLiveness liveness => Describe(liveness, judged),
         null when IsJob && facts.Seen.Jobs is not { Twice: > 0 } => DescribeRecovery(),
         null => JudgementText.Join(DescribeRecovery(), Framework.JobReasons),
         _ => throw new UnreachableException(),
@@ -114,12 +121,17 @@ internal sealed class CheckSentences(
         return $"{worst.Message} ({worst.Rule}){more}";
     }
 
-    private string Describe(CheckReason.FailedLiveness liveness, Verdict verdict)
+    private string Describe(CheckReason.FailedLiveness liveness, CheckResult judged)
     {
         var fault = liveness.IsAfterRestart ? "its process was restarted" : "a task failed";
         var sentence =
             $"it seemed to have recovered, but then {fault}: {Describe(liveness.Problem)}";
-        return verdict == Verdict.Weak ? $"{sentence}; {Policy}" : sentence;
+        return judged switch
+        {
+            { IsAsked: true } => $"{sentence}; {Policy}",
+            { Verdict: Verdict.Weak } => $"{sentence}; it may still be backing off",
+            _ => sentence,
+        };
     }
 
     private string DescribeGivingUp(IReadOnlyList<string> output)

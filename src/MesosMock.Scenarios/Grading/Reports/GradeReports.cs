@@ -79,11 +79,11 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         ],
         [.. NoteworthyFirst.Select(SectionOf)]);
 
-    /// <summary>The workflow commands that make GitHub show what failed or was weak.</summary>
+    /// <summary>The workflow commands that make GitHub show the checks that did not pass.</summary>
     public IEnumerable<string> Annotations()
     {
-        var kinds = grade.FailedOrWeak
-            .Concat(grade.Checks.Where(check => check.Verdict == Verdict.Unclear))
+        var kinds = grade.Remarkable
+            .Concat(grade.Checks.Where(check => check.IsBroken))
             .Where(check => grade.Baseline.Excuse(check) is null)
             .GroupBy(AnnotationKindOf);
         foreach (var kind in kinds)
@@ -94,8 +94,9 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             foreach (var check in kind.Take(shown))
             {
                 var again = grade.Again(check.Check);
+                var sentence = check.WithQuestion(check.Sentence);
                 yield return $"::{kind.Key} title={check.Check.Id} {check.Word}::"
-                    + $"{Escape(check.Sentence)}%0Aagain: {Escape(again.Line)}"
+                    + $"{Escape(sentence)}%0Aagain: {Escape(again.Line)}"
                     + $"%0Aconsole: {Escape(again.InConsole().Line)}"
                     + string.Concat(again.Notes.Select(note => $"%0A{Escape(note)}"));
             }
@@ -153,6 +154,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.WriteString("damage", result.Damage is null ? null : result.Word);
         json.WriteString("price", result.Verdict == Verdict.Weak ? result.Word : null);
         json.WriteString("sentence", result.Sentence);
+        json.WriteQuestion(result.Judgement);
         json.WriteStrings("unverified", result.Unverified);
         json.WriteStrings("notes", result.Notes);
         json.WriteSeconds("seconds", result.Duration.TotalSeconds);
@@ -213,7 +215,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         return new JUnitCase($"grade.{family}", id, result.Duration, outcome)
         {
             Type = result.Word,
-            Message = known?.Text ?? result.Sentence,
+            Message = known?.Text ?? result.WithQuestion(result.Sentence),
             Lines = result.Verdict is Verdict.Weak or Verdict.Fail or Verdict.Unclear
                 ? [.. GradeText.Explain(grade, result, CauseOf(result))]
                 : [],

@@ -40,15 +40,15 @@ internal sealed record GradeResult(
         null => "the framework",
     };
 
-    /// <summary>The checks that failed or were weak, the worst first.</summary>
-    public IEnumerable<CheckResult> FailedOrWeak => Checks
-        .Where(check => check.Verdict is Verdict.Fail or Verdict.Weak)
-        .OrderByDescending(check => (check.Verdict, check.Damage));
+    /// <summary>The checks that failed, ask or were weak, the worst first.</summary>
+    public IEnumerable<CheckResult> Remarkable => Checks
+        .Where(check => check.Judgement.IsRemarkable)
+        .OrderByDescending(check => (Verdicts.RankOf(check.Verdict), check.Damage));
 
     /// <summary>The checks whose evidence a report shows first. The baseline check is among them if
     /// the framework was never steady.</summary>
     public IEnumerable<CheckResult> Noteworthy =>
-        [.. FailedOrWeak, .. Checks.Where(IsUnclearBaseline), .. Unplanned];
+        [.. Remarkable, .. Checks.Where(IsUnclearBaseline), .. Unplanned];
 
     /// <inheritdoc cref="Cause.FindAll"/>
     public IReadOnlyList<Cause> Causes => Cause.FindAll(this);
@@ -128,7 +128,7 @@ internal sealed record GradeResult(
     public int Count(Verdict verdict) => Checks.Count(check => check.Verdict == verdict);
 
     private static bool IsUnclearBaseline(CheckResult result) =>
-        result.Check == CheckCatalogue.Baseline && result.Verdict == Verdict.Unclear;
+        result.Check == CheckCatalogue.Baseline && result.IsBroken;
 }
 
 /// <summary>The result of a check.</summary>
@@ -142,7 +142,13 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
     public Verdict Verdict => Judgement.Verdict;
 
     /// <summary>Whether the verdict says how the framework did.</summary>
-    public bool IsJudged => Verdict is Verdict.Pass or Verdict.Weak or Verdict.Fail;
+    public bool IsJudged => Verdict == Verdict.Pass || Judgement.IsRemarkable;
+
+    /// <inheritdoc cref="Judgement.IsAsked"/>
+    public bool IsAsked => Judgement.IsAsked;
+
+    /// <summary>Whether the check is unclear since it could not judge the framework.</summary>
+    public bool IsBroken => Verdict == Verdict.Unclear && !IsAsked;
 
     /// <summary>What has decided the verdict; null for a plain pass, and if the check was not
     /// played.</summary>
@@ -151,9 +157,9 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
     /// <summary>The damage that the check found; null unless the check failed.</summary>
     public Damage? Damage { get; init; }
 
-    /// <summary>Why the framework was not steady, if that decided the verdict; otherwise
-    /// null.</summary>
-    public Problem? Problem => Judgement.Problem;
+    /// <summary>Why the framework was not steady, or what the check asks about, if that decided the
+    /// verdict; otherwise null.</summary>
+    public Problem? Problem => IsAsked ? Judgement.Difference : Judgement.Problem;
 
     /// <summary>Why the result cannot be blamed on the framework; null for no such
     /// reason.</summary>
@@ -172,9 +178,17 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
         init;
     }
 
-    /// <summary>The probe's output, and the assumption that a bad verdict is based on.</summary>
+    /// <summary>Each difference that a statement decides, with its question and both answers.
+    /// </summary>
+    public IEnumerable<string> QuestionLines => Judgement.Differences
+        .Where(difference => IsAsked && difference.Question is not null)
+        .SelectMany(JudgementText.LinesOf);
+
+    /// <summary>The probe's output, and the assumption that a bad verdict is based on; or what an
+    /// unclear verdict asks.</summary>
     public IEnumerable<string> Notes => Verdict switch
     {
+        _ when IsAsked => QuestionLines,
         Verdict.Fail or Verdict.Weak => JudgementText.NotesOf(Problem),
         Verdict.Unclear when Played?.Framework.Problem is { IsOfStatedHealth: true } unhealthy =>
             JudgementText.NotesOf(unhealthy),
@@ -232,7 +246,7 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
             "It failed in 2 of 2 runs.",
         { Verdict: Verdict.Fail } second =>
             $"It failed in 2 of 2 runs, the second time as {second.Word}: {second.Sentence}.",
-        { Verdict: Verdict.Pass or Verdict.Weak } => "It failed in 1 of 2 runs.",
+        { IsJudged: true } => "It failed in 1 of 2 runs.",
         var second => $"A second run was {second.Word}: {second.Sentence}.",
     };
 
@@ -274,11 +288,19 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
         { Verdict: Verdict.Weak, WeakReason: not WeakReason.Other } => TextTypes.WordOf(WeakReason),
         _ => VerdictWord,
     };
+
+    /// <summary>Adds the check's question and both answers to a sentence that stands alone.
+    /// </summary>
+    public string WithQuestion(string sentence) => Judgement.Question is { } question
+        ? $"{sentence}. {question.Text} If yes, state {question.Yes.Line}; "
+            + $"if no, {question.No.Line}"
+        : sentence;
 }
 
 /// <summary>Why a framework that survived is judged weak.</summary>
 internal enum WeakReason
 {
+    /// <summary>A step of the check warns of a habit, such as a needless SUBSCRIBE.</summary>
     Other,
 
     /// <summary>The framework was slow to recover.</summary>

@@ -75,11 +75,13 @@ internal static partial class GradeText
         var passed = grade.Count(Verdict.Pass);
         var weak = grade.Count(Verdict.Weak);
         var failed = grade.Count(Verdict.Fail);
+        var asked = grade.Checks.Count(check => check.IsAsked);
+        var judged = passed + weak + asked + failed;
         var unverified = grade.Checks.Count(
             check => check is { Verdict: Verdict.Pass, Unverified.Count: > 0 });
         yield return (
             "survived",
-            $"{passed + weak} of {passed + weak + failed}",
+            $"{passed + weak} of {judged}",
             Parts(
                 (passed - unverified, "passed"),
                 (unverified, "not fully verified"),
@@ -93,11 +95,16 @@ internal static partial class GradeText
                 (CountOf(Damage.Wrong), "did other harm")));
         }
 
-        var rest = grade.Checks.Count - passed - weak - failed;
+        if (asked > 0)
+        {
+            yield return (CheckResult.Unclear, $"{asked}", "may be a bug or its design");
+        }
+
+        var rest = grade.Checks.Count - judged;
         if (rest > 0)
         {
             yield return ("unjudged", $"{rest}", Parts(
-                (grade.Count(Verdict.Unclear), CheckResult.Unclear),
+                (grade.Checks.Count(check => check.IsBroken), CheckResult.Unclear),
                 (grade.Count(Verdict.NotApplicable), "not applicable"),
                 (grade.Count(Verdict.Skipped), "not run")));
         }
@@ -123,6 +130,7 @@ internal static partial class GradeText
             lines.Add("");
             lines.AddRange(Explain(grade, cause.Simplest, cause));
             lines.AddRange(ListOthers(cause));
+            lines.AddRange(AskOthers(cause));
         }
 
         foreach (var result in FindFailedStarts(grade))
@@ -253,10 +261,10 @@ internal static partial class GradeText
             (CheckResult.Unclear, Verdict.Unclear), ("not judged", Verdict.NotApplicable),
             ("not run", Verdict.Skipped),
         ];
-        foreach (var (title, verdict) in kinds.Where(kind => grade.Count(kind.Verdict) > 0))
+        var unjudged = grade.Checks.Where(check => !check.IsJudged).ToLookup(one => one.Verdict);
+        foreach (var (title, verdict) in kinds.Where(kind => unjudged.Contains(kind.Verdict)))
         {
-            var idsByReason = grade.Checks
-                .Where(check => check.Verdict == verdict)
+            var idsByReason = unjudged[verdict]
                 .GroupBy(check => check.Sentence, check => check.Check.Id);
             var groups = idsByReason.Select(ids => ListWithReason([.. ids], reason: ids.Key));
             yield return $"{title}: {string.Join("; ", groups)}";
@@ -334,6 +342,15 @@ internal static partial class GradeText
             + "after --only";
         return cause.Checks.Count > 1 ? Wrap(Indent, text) : [];
     }
+
+    /// <summary>The questions of a cause's further checks, each once.</summary>
+    private static IEnumerable<string> AskOthers(Cause cause) => cause.Checks
+        .Select(found => found.Result)
+        .DistinctBy(result => result.Judgement.Question)
+        .Skip(1)
+        .SelectMany(result => result.QuestionLines.Select(
+            (line, index) => index == 0 ? $"{result.Check.Id}: {line}" : line))
+        .SelectMany(line => Wrap(Indent, line));
 
     private static string LabelOf(CheckResult result)
     {

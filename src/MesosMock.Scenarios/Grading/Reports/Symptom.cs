@@ -30,8 +30,8 @@ internal sealed partial record Symptom(Verdict Verdict, Damage? Damage, WeakReas
         var symptom = new Symptom(result.Verdict, result.Damage, result.WeakReason);
         if (result.IsAboutWork)
         {
-            // A weak result has no damage that would tell a lost job from a repeated one.
-            var ofJob = result.Reason is CheckReason.WeakJob ? result.DecidingProblem : null;
+            // An unclear result has no damage that would tell a lost job from a repeated one.
+            var ofJob = result.Reason is CheckReason.Differs ? result.DecidingProblem : null;
             return symptom with { IsAboutWork = true, Problem = ofJob };
         }
 

@@ -47,7 +47,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private SeenWork Seen => LastRun.Framework.Expectation?.Seen ?? SeenWork.None;
 
     /// <summary>Whether the last scenario ended because a <c>need</c> timed out.</summary>
-    private bool IsNeedUnmet => LastRun.Verdict == Verdict.NotApplicable;
+    private bool IsNeedUnmet => LastRun.Steps.Any(step => step.Verdict == Verdict.NotApplicable);
 
     /// <inheritdoc cref="FrameworkFacts.ForbiddenRepeat"/>
     private Problem? ForbiddenRepeat
@@ -72,9 +72,9 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         }
     }
 
-    /// <summary>Whether all waits of a scenario were met. A doubtful job makes one weak.</summary>
+    /// <summary>Whether all waits of a scenario were met. A doubtful job makes one ask.</summary>
     public static bool HasHeld(ScenarioResult result) =>
-        result.Verdict is Verdict.Pass or Verdict.Weak;
+        result.Judgement.HasRecovered && !result.Steps.Any(step => step.HasEndedScenario);
 
     /// <summary>Starts a framework that is known as a service or as idle, and lets it get steady.
     /// </summary>
@@ -437,7 +437,7 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
             new Assumptions { Kind = FrameworkKind.Batch },
             [.. CheckFile.OpeningOfJob(_needsWork, bed.LearningTime), EndOfJob]);
         var job = LastRun.Framework.Job;
-        if (LastRun is { Verdict: Verdict.Unclear, Framework: { HasExited: true, ExitCode: 0 } })
+        if (LastRun is { IsBroken: true, Framework: { HasExited: true, ExitCode: 0 } })
         {
             return Aborted("it exited before a task ran; if it saves its progress, let it "
                 + "use {state_dir}, or delete that state with --reset CMD");
@@ -494,7 +494,10 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
     private async Task<bool> TryStepsAsync(
         Assumptions assumptions, params IReadOnlyList<CheckStep> steps)
     {
-        _results.Add(await bed.PlayAsync(assumptions with { CountsServices = true }, steps));
+        // No failure is injected yet, even if the framework ends its stream itself.
+        var mayReplace = plan.Design.ReplacesHealthyTasks is not false;
+        assumptions = assumptions with { CountsServices = true, MayReplaceTasks = mayReplace };
+        _results.Add(await bed.PlayAsync(assumptions, steps));
         foreach (var (step, source) in LastRun.Steps.Zip(steps))
         {
             if (source.AwaitsFirstTask && step.Verdict == Verdict.Pass)

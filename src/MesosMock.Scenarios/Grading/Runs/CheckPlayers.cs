@@ -334,8 +334,7 @@ internal sealed class KeepingPlayer(TestBed bed, IGradeListener listener)
         }
 
         _lastResult = await PlayOnNewMockAsync(check, facts);
-        var isRetryInconclusive = _lastResult.Verdict is Verdict.Unclear or Verdict.NotApplicable;
-        return isRetryInconclusive ? result : _lastResult;
+        return _lastResult.IsJudged ? _lastResult : result;
     }
 
     /// <returns>Whether the next check can use the same mock.</returns>

@@ -34,11 +34,21 @@ internal abstract record CheckReason
     /// <summary>A step of the check's own is weak or has failed.</summary>
     public sealed record UnmetClaim(StepResult Step, CheckStep Source) : CheckReason;
 
-    /// <inheritdoc cref="Judgement.Weakness"/>
-    public sealed record WeakJob(Problem Weakness) : CheckReason;
+    /// <inheritdoc cref="Judgement.Difference"/>
+    public sealed record Differs(Problem Difference) : CheckReason;
 
     /// <summary>The harm may come from the check, which kept the jobs running.</summary>
     public sealed record LongJobs(CheckResult Failure) : CheckReason;
+
+    /// <summary>What looks like a retry beside a job that has come back may be another job.
+    /// </summary>
+    public sealed record MayBeOtherJob : CheckReason;
+
+    /// <summary>The user's statement allows the problem.</summary>
+    public sealed record Stated(Problem Problem) : CheckReason;
+
+    /// <summary>The only jobs that did not run again have got TASK_ERROR.</summary>
+    public sealed record RefusedJobs : CheckReason;
 
     /// <summary>The fault needs a launch, and the framework retries no job.</summary>
     public sealed record NoRetry : CheckReason;

@@ -13,6 +13,7 @@ internal sealed class CheckVerdict(
     public const string NewIdRule = "SUB-NEW-ID";
 
     private readonly JobPolicies _policies = new(check, file, facts, result);
+    private readonly CheckQuestions _questions = new(check, file, facts, result);
 
     private bool IsJob => facts.Kind == FrameworkKind.Batch;
 
@@ -90,12 +91,9 @@ internal sealed class CheckVerdict(
     public CheckResult Judge(Doubt ofFailedStart)
     {
         var judged = JudgeSteps(ofFailedStart);
-        var mayBeOfLongJobs = _policies.MayHaveReactedToLongJob
-            || (judged.Damage == Damage.Twice && _policies.MayRunOtherJob);
-        if (judged.Verdict == Verdict.Fail && mayBeOfLongJobs)
+        if (judged.Verdict == Verdict.Fail)
         {
-            var reason = new CheckReason.LongJobs(judged);
-            judged = Weak(judged with { Damage = null }, WeakReason.Other, reason, judged.Problem);
+            judged = WeighLongJobs(judged);
         }
 
         // If the mock has stalled, a weak verdict becomes unclear, since a lint warning may be
@@ -109,12 +107,31 @@ internal sealed class CheckVerdict(
         return judged;
     }
 
+    private CheckResult WeighLongJobs(CheckResult failed)
+    {
+        var unblamed = failed with { Damage = null };
+        if (_policies.FindReactionToLongJob() is { } app
+            && file.Design.Of(app).ReplacesHealthyTasks is var isAllowed and not false)
+        {
+            var problem = failed.Problem ?? Framework.Problem
+                ?? new(ProblemKind.ConditionUnmet, Framework.Name ?? "");
+            var reason = new CheckReason.LongJobs(failed);
+            return isAllowed is true
+                ? unblamed with { Judgement = new(Verdict.Pass), Reason = reason }
+                : Ask(unblamed, reason, problem with { Question = Questions.OfRestart(app) });
+        }
+
+        return failed.Damage == Damage.Twice && _policies.MayRunOtherJob
+            ? NotApplicable(unblamed, new CheckReason.MayBeOtherJob())
+            : failed;
+    }
+
     private CheckResult JudgeSteps(Doubt ofFailedStart)
     {
         ProvenFinding[] findings = [.. FindingsOf(result).Where(IsWorseThanBaseline)];
         var plain = CreateResult(check, result, findings) with
         {
-            HasRecovered = Closing is { Verdict: Verdict.Pass or Verdict.Weak, Problem: null },
+            HasRecovered = Closing.Judgement.HasRecovered,
         };
         var openingSteps = result.Steps.Take(file.Opening.Count).Where(one => !one.Step.IsOptional);
         if (result.HasNoFramework || openingSteps.Any(step => step.Verdict != Verdict.Pass))
@@ -188,11 +205,13 @@ internal sealed class CheckVerdict(
     private static CheckResult? JudgeFlaps(CheckResult calm, int flaps) =>
         flaps > 1 ? Weak(calm, WeakReason.Other, new CheckReason.Flapped()) : null;
 
-    /// <summary>A missing retry that is known already must not hide another weakness.</summary>
+    /// <summary>A missing retry that is known already must not hide another difference, nor that
+    /// the check does not apply.</summary>
     private (int Verdict, Damage? Damage, bool IsNews) RankOf(CheckResult judged)
     {
         var isKnown = facts.MaySkipRetries && judged.Problem is { Damage: Damage.Lost };
-        return (Verdicts.RankOf(judged.Verdict), judged.Damage, !isKnown);
+        var ranked = isKnown && judged.IsAsked ? Verdicts.Broken : judged.Judgement;
+        return (StepVerdict.RankOf(ranked), judged.Damage, !isKnown);
     }
 
     private bool IsWorseThanBaseline(ProvenFinding proven)
@@ -219,15 +238,11 @@ internal sealed class CheckVerdict(
             return Unclear(plain, doubt);
         }
 
-        var step = Array.Find(steps, probe => probe.Verdict is Verdict.Weak or Verdict.Fail);
-        if (step?.Judgement.Weakness is { } weakness)
-        {
-            return JudgeWeakness(plain with { HasFailedLiveness = true }, weakness);
-        }
-
+        var step = Array.Find(steps, probe => probe.Problem is not null);
         if (step?.Problem is not { } problem)
         {
-            return null;
+            var differences = steps.SelectMany(probe => probe.Judgement.Differences);
+            return JudgeDifferences(plain with { HasFailedLiveness = true }, [.. differences]);
         }
 
         // The first liveness test fails a task, and the second one restarts the framework's
@@ -240,21 +255,75 @@ internal sealed class CheckVerdict(
             HasReplacedHealthyTask = problem.IsOfHealthyTask,
             IsAboutWork = true,
         };
-        return step.Verdict == Verdict.Fail
-            ? Failed(plain, problem.Damage, reason, problem)
-            : Weak(plain, WeakReason.Other, reason, problem);
+        var failed = Failed(plain, problem.Damage, reason, problem);
+        return (step.Verdict, problem) switch
+        {
+            (Verdict.Fail, _) => failed,
+            (_, { MayNeedOffer: true }) when check.CausesBackoff =>
+                Weak(plain, WeakReason.Slow, reason, problem),
+            (_, { MayNeedOffer: true }) => JudgePolicy(failed, reason, problem),
+            _ => Ask(plain, reason, problem),
+        };
     }
 
-    private static CheckResult JudgeWeakness(CheckResult plain, Problem weakness)
+    /// <returns>Null without a difference.</returns>
+    private CheckResult? JudgeDifferences(CheckResult plain, IReadOnlyList<Problem> found)
     {
+        var differences = Verdicts.Merge(found);
+        if (_policies.HasLostOnlyRefusedJobs)
+        {
+            differences.RemoveAll(
+                one => one.Kind is ProblemKind.WorkMissing or ProblemKind.JobGivenUp);
+        }
+
+        if (differences is not [var difference, ..])
+        {
+            return found is [] ? null : AllowRefusedJobs(plain);
+        }
+
         plain = plain with
         {
-            DecidingProblem = weakness.Kind,
+            DecidingProblem = difference.Kind,
             IsAboutWork = true,
-            HasReplacedHealthyTask = weakness.IsOfHealthyTask,
+            HasReplacedHealthyTask = difference.IsOfHealthyTask,
         };
-        return Weak(plain, WeakReason.Other, new CheckReason.WeakJob(weakness), weakness);
+        var reason = new CheckReason.Differs(difference);
+        var isKnownAsNoGang = facts is { KnownGangSize: 1, IsGangAsked: false }
+            && facts.Seen.Sorts.Count <= 1;
+        if (isKnownAsNoGang && difference.Question is { Yes.Keys.GangSize: not null })
+        {
+            // It has replaced a single task in the check task-failed.
+            return Failed(plain, difference.Damage, reason, difference with { Question = null });
+        }
+
+        return difference.IsOnlySlow
+            ? Weak(plain, WeakReason.Slow, reason, difference)
+            : Ask(plain, reason, [.. differences]);
     }
+
+    /// <summary>Asks about missing work that the check allows as a policy.</summary>
+    /// <param name="failed">The result if the user has ruled that policy out.</param>
+    /// <param name="reason">The reason of the question.</param>
+    /// <param name="problem">The missing work.</param>
+    private CheckResult JudgePolicy(CheckResult failed, CheckReason reason, Problem problem)
+    {
+        var unblamed = failed with { Damage = null, Judgement = new(Verdict.Pass) };
+        if (_policies.HasLostOnlyRefusedJobs)
+        {
+            return AllowRefusedJobs(unblamed);
+        }
+
+        var (question, isAllowed) = _questions.OfMissing(problem);
+        return isAllowed switch
+        {
+            true => unblamed with { Reason = new CheckReason.Stated(problem), HasRecovered = true },
+            false => failed,
+            null => Ask(unblamed, reason, problem with { Question = question }),
+        };
+    }
+
+    private static CheckResult AllowRefusedJobs(CheckResult passed) =>
+        passed with { Reason = new CheckReason.RefusedJobs(), HasRecovered = true };
 
     private static CheckResult CreateResult(
         Check check, ScenarioResult result, IReadOnlyList<ProvenFinding> findings) =>
@@ -327,6 +396,14 @@ internal sealed class CheckVerdict(
         CheckResult plain, WeakReason kind, CheckReason reason, Problem? problem = null) =>
         plain with { Judgement = new(Verdict.Weak, problem), WeakReason = kind, Reason = reason };
 
+    private static CheckResult Ask(
+        CheckResult plain, CheckReason reason, params Problem[] differences) =>
+        plain with
+        {
+            Judgement = new(Verdict.Unclear) { Differences = differences },
+            Reason = reason,
+        };
+
     private static CheckResult Unclear(CheckResult plain, Doubt doubt, Problem? problem = null) =>
         plain with
         {
@@ -366,9 +443,9 @@ internal sealed class CheckVerdict(
             return JudgeProblem(plain, problem, source);
         }
 
-        if (step.Judgement.Weakness is { } weakness)
+        if (JudgeDifferences(plain, step.Judgement.Differences) is { } differing)
         {
-            return JudgeWeakness(plain, weakness);
+            return differing;
         }
 
         // A framework that hangs after the first injected failure never reaches the second one, so
@@ -391,7 +468,7 @@ internal sealed class CheckVerdict(
         return step.Verdict switch
         {
             Verdict.NotApplicable => NotApplicable(plain, new CheckReason.UnmetNeed(step)),
-            Verdict.Unclear when facts.MaySkipRetries && check.Needs == Needs.Retry =>
+            Verdict.Unclear when _policies.SkipsRetries && check.Needs == Needs.Retry =>
                 NotApplicable(plain, new CheckReason.NoRetry()),
             Verdict.Unclear => JudgeNotInjected(plain),
             Verdict.Fail => JudgeFailedStep(plain, step, source),
@@ -472,28 +549,27 @@ internal sealed class CheckVerdict(
             IsAboutWork = isWorkDamaged && !isFinalForService,
         };
 
+        var ofPolicy = new CheckReason.MayBePolicy(problem);
+        var open = Failed(plain, problem.Damage, new CheckReason.OpenProblem(problem), problem);
+
         // Without its process, a batch framework that has left cannot show its exit code.
         var mayHaveReported = IsJob && !Framework.HasProcess && _policies.MayBeAtRetryLimit;
         if (mayHaveReported && problem is { Kind: ProblemKind.WorkUnfinished, IsFinal: true })
         {
-            return Weak(plain, WeakReason.Other, new CheckReason.MayBePolicy(problem), problem);
+            return JudgePolicy(open, ofPolicy, problem);
         }
 
         var mayStillRelaunch = problem.Damage == Damage.Lost && !problem.IsFinal;
         if (!mayStillRelaunch)
         {
-            return Failed(plain, problem.Damage, new CheckReason.OpenProblem(problem), problem);
+            return open;
         }
 
         var isAtEndOfRound =
             source.AwaitsRecovery || source.AwaitsRetry || Closing.Problem is not null;
         var isExcused = file.MayWait || _policies.AllowsUndoneWork;
-        if (isAtEndOfRound && isExcused)
-        {
-            return Weak(plain, WeakReason.Other, new CheckReason.MayBePolicy(problem), problem);
-        }
-
-        return Failed(plain, Damage.Lost, new CheckReason.NotRelaunched(problem), problem);
+        var failed = open with { Reason = new CheckReason.NotRelaunched(problem) };
+        return isAtEndOfRound && isExcused ? JudgePolicy(failed, ofPolicy, problem) : failed;
     }
 
     private CheckResult JudgeEarlyEnd(CheckResult plain)

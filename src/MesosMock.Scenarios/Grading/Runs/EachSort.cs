@@ -20,7 +20,7 @@ internal static class EachSort
             return first;
         }
 
-        if (first.Verdict is not (Verdict.Pass or Verdict.Weak))
+        if (!first.IsJudged || first.Verdict == Verdict.Fail)
         {
             return first.Verdict == Verdict.Fail ? NameHitSorts(first) : first;
         }
@@ -49,12 +49,12 @@ internal static class EachSort
 
             var result = await player.PlayAsync(check, learned with { Victim = sort });
             result = result with { FirstSort = first };
-            switch (result.Verdict)
+            switch (result)
             {
-                case Verdict.Fail:
+                case { Verdict: Verdict.Fail }:
                     result = NameHitSorts(result);
                     return result with { Duration = DurationOf([.. results, result]) };
-                case Verdict.Pass or Verdict.Weak:
+                case { IsJudged: true }:
                     results.Add(result);
                     break;
                 default:
@@ -94,7 +94,7 @@ internal static class EachSort
 
     private static CheckResult Combine(List<CheckResult> results, List<TaskSort> sorts)
     {
-        var worst = results.Find(result => result.Verdict == Verdict.Weak) ?? results[0];
+        var worst = results.OrderByDescending(result => Verdicts.RankOf(result.Verdict)).First();
         var missed = FindMissed(sorts, results);
         var unverified = results.SelectMany(result => result.Unverified).Distinct().ToList();
         if (missed is not [])
@@ -113,9 +113,16 @@ internal static class EachSort
             Duration = DurationOf(results),
             Outcome = sentence,
             Sentence = sentence + JudgementText.NotVerified(unverified),
-            Judgement = worst.Judgement with { Unverified = unverified },
+            Judgement = worst.Judgement with
+            {
+                Unverified = unverified,
+                Differences = Verdicts.Merge([.. results.SelectMany(DifferencesOf)]),
+            },
         };
     }
+
+    private static IReadOnlyList<Problem> DifferencesOf(CheckResult result) =>
+        result.Judgement.Differences;
 
     private static string List(IEnumerable<TaskSort> sorts) =>
         JudgementText.List([.. sorts.Select(sort => sort.Text)]);

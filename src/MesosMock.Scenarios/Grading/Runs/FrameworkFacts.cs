@@ -93,6 +93,9 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
     /// stated or learned.</summary>
     public int? KnownGangSize { get; init; }
 
+    /// <summary>Whether it is only seen to be a gang, which may also be a bug.</summary>
+    public bool IsGangAsked { get; init; }
+
     public int GangSize => KnownGangSize ?? 1;
 
     public bool IsGang => GangSize > 1;
@@ -174,7 +177,7 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
         {
             Kind = Kind,
             Replicas = hasReplicas ? Seen.Replicas : stated.Replicas,
-            GangSize = KnownGangSize,
+            GangSize = IsGangAsked ? stated.GangSize : KnownGangSize,
             ReplacesHealthyTasks = HasTimeLimit ? true : stated.ReplacesHealthyTasks,
         };
     }
@@ -197,7 +200,11 @@ internal sealed record FrameworkFacts(FrameworkKind Kind, string How)
             // The other tasks of a pod are killed anyway, so with pods it takes more kills to infer
             // gang scheduling.
             var killedMin = Seen.HasPods ? Math.Max(1, (Seen.Replicas ?? 0) - 1) : 1;
-            return this with { KnownGangSize = killed >= killedMin ? killed + 1 : 1 };
+            return this with
+            {
+                KnownGangSize = killed >= killedMin ? killed + 1 : 1,
+                IsGangAsked = result is { IsAsked: true, HasReplacedHealthyTask: true },
+            };
         }
 
         if (result.Check == CheckCatalogue.Restart)

@@ -100,7 +100,7 @@ internal static class GradeCluster
     {
         var server = Calm(loaded.Settings?.Server ?? new(), keepsRunTimes);
         var kept = ChangedKeys.Of(loaded.Rows.Where(
-            row => FindDropped(row) is null && row.Section != FrameworkDesign.Table));
+            row => FindDropped(row) is null && !row.IsOfDesign));
         return server with { Cluster = server.Cluster with { ChangedKeys = kept } };
     }
 

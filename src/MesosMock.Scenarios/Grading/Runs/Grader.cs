@@ -17,8 +17,8 @@ internal sealed class Grader(
     private FrameworkFacts _facts = FrameworkFacts.Unknown;
     private CheckResult? _baseline;
 
-    /// <summary>Called with the results so far after each failed or weak check, one call at a
-    /// time.</summary>
+    /// <summary>Called with the results so far after each check that fails, asks or is weak, one
+    /// call at a time.</summary>
     public Action<GradeResult>? OnFinding { get; init; }
 
     private IEnumerable<CheckResult> Results =>
@@ -287,7 +287,7 @@ internal sealed class Grader(
         {
             // The liveness test may fail a task of any category, so the framework must have
             // recovered for all of them.
-            ReplacesTasks = hasRecovered || afterFailure.Verdict == Verdict.Unclear,
+            ReplacesTasks = hasRecovered || afterFailure.IsBroken,
             MaySkipRetries = MaySkipRetries(afterFailure),
             SurvivesRestart = afterRestart is { Verdict: Verdict.Pass },
         };
@@ -295,7 +295,7 @@ internal sealed class Grader(
 
     private static bool MaySkipRetries(CheckResult result) =>
         result.Check == CheckCatalogue.TaskFailed && !result.HasFailedLiveness
-        && result is { Verdict: Verdict.Weak, Problem.Damage: Damage.Lost };
+        && result is { IsAsked: true, Problem.Damage: Damage.Lost };
 
     /// <summary>A batch framework has no liveness test, but may repeat more work if it is a gang.
     /// </summary>
@@ -362,8 +362,8 @@ internal sealed class Grader(
 
     private static bool BlocksLaterChecks(CheckResult result)
     {
-        if (MaySkipRetries(result) || result is { Verdict: Verdict.Unclear }
-            or { Verdict: Verdict.Weak, HasFailedLiveness: true })
+        if (MaySkipRetries(result)
+            || result is { IsBroken: true } or { HasFailedLiveness: true, Damage: null })
         {
             return false;
         }
@@ -418,7 +418,7 @@ internal sealed class Grader(
         lock (_reported)
         {
             _reported[result.Check] = result;
-            if (result.Verdict is not (Verdict.Fail or Verdict.Weak))
+            if (!result.Judgement.IsRemarkable)
             {
                 return;
             }

@@ -10,6 +10,9 @@ internal sealed class SetExpectation : ClusterAction
     public const string Name = "expect set";
     public const string SaveName = "expect save";
 
+    private const string AnyAppKey = $"{AppKey.Prefix}NAME.KEY";
+    private const string AnyPatternKey = $"{NamedRunTime.Prefix}PATTERN";
+
     private static readonly string[] Keys = [.. ExpectationKey.All.Select(key => key.Name)];
     private static readonly string Service = TextTypes.WordOf(FrameworkKind.Service);
 
@@ -33,7 +36,8 @@ internal sealed class SetExpectation : ClusterAction
         Name,
         "set expectation",
         $"Changes {string.Join(", ", Keys)} at once, also for running tasks and a pending story. "
-        + $"For all but the first, {FrameworkDesign.Unstated} takes a statement back.")
+        + $"{AnyAppKey} is a key of one app, and {AnyPatternKey} is the run time of the tasks "
+        + $"with such names. Except for run times, {FrameworkDesign.Unstated} takes a value back.")
     {
         Role = ActionRole.Expectation,
         Danger = Danger.None,
@@ -42,7 +46,13 @@ internal sealed class SetExpectation : ClusterAction
         Example = "timeout=10s",
     };
 
-    public override ActionRefusal? WhyNot(ActionContext context) => Read(context.Line, out _);
+    /// <summary>The line that makes a statement about an app.</summary>
+    public static string LineOf(AppStatement statement) =>
+        $"{Name} {string.Join(' ', statement.Pairs)}";
+
+    public override ActionRefusal? WhyNot(ActionContext context) =>
+        Read(context.Line, out var values)
+        ?? RefuseTooManyNames([.. context.Simulator.Options.Changes.Values, .. values]);
 
     public override ActionOutcome Run(ActionContext context)
     {
@@ -55,7 +65,7 @@ internal sealed class SetExpectation : ClusterAction
             ExpectationKey.Find(value.Key)?.Write(options.Design, value.Value) != options.Design);
         var changes = options.Changes.With([.. values, .. implied], options);
         simulator.Options = changes.ApplyTo(options);
-        if (values.Exists(value => value.Key == RunTimes.Key))
+        if (values.Exists(value => value.Key == RunTimes.Key || IsOfPattern(value)))
         {
             Reconfiguration.ApplyRunTimes(simulator);
         }
@@ -71,12 +81,16 @@ internal sealed class SetExpectation : ClusterAction
         values = [];
         foreach (var (written, text) in line.Pairs)
         {
-            if (ExpectationKey.Find(written.Replace('-', '_')) is not { } key)
+            if (FindNameProblem(written) is { } problem)
             {
-                var allowed = $"; allowed: {string.Join(", ", Keys)}";
-                return ActionRefusal.Bad(
-                    $"\"{written}\" is unknown{allowed}{NearestName.Suggest(written, Keys)}",
-                    NearestName.FindAll(written, Keys));
+                return ActionRefusal.Bad(problem);
+            }
+
+            if (ExpectationKey.Find(NameOf(written)) is not { } key)
+            {
+                return AppKey.Parse(written) is { } ofApp
+                    ? RefuseUnknown(ofApp)
+                    : RefuseUnknown(written);
             }
 
             if (key.Type.Check(text) is { } error)
@@ -104,6 +118,67 @@ internal sealed class SetExpectation : ClusterAction
             ? ActionRefusal.Bad("only a service has replicas")
             : null;
     }
+
+    private static string? FindNameProblem(string written)
+    {
+        if (NamedRunTime.FindPattern(written) is { } pattern)
+        {
+            return NamedRunTime.FindProblem(pattern);
+        }
+
+        return AppKey.Parse(written)?.App is { } app ? WorkLikeness.FindTitleProblem(app) : null;
+    }
+
+    /// <summary>A key may have dashes for its underscores, but an app or a pattern keeps its own.
+    /// </summary>
+    private static string NameOf(string written)
+    {
+        if (AppKey.Parse(written) is { } ofApp)
+        {
+            return (ofApp with { Key = ofApp.Key.Replace('-', '_') }).Path;
+        }
+
+        return NamedRunTime.FindPattern(written) is null ? written.Replace('-', '_') : written;
+    }
+
+    private static ActionRefusal RefuseUnknown(string written)
+    {
+        var ofAnyApp = new AppKey("NAME", written.Split('.')[^1]).Path;
+        if (ExpectationKey.Find(ofAnyApp) is not null)
+        {
+            return ActionRefusal.Bad($"\"{written}\" lacks the name of an app; write {ofAnyApp}");
+        }
+
+        var allowed = $"; allowed: {string.Join(", ", Keys)}, {AnyAppKey}, {AnyPatternKey}";
+        return ActionRefusal.Bad(
+            $"\"{written}\" is unknown{allowed}{NearestName.Suggest(written, Keys)}",
+            NearestName.FindAll(written, Keys));
+    }
+
+    private static ActionRefusal RefuseUnknown(AppKey written)
+    {
+        var paths = ExpectationKey.AllOf(written.App).Select(key => key.Name);
+        string[] keys = [.. paths.Select(path => path.Split('.')[^1])];
+        var allowed = $"; allowed: {string.Join(", ", keys)}";
+        var nearest = NearestName.FindAll(written.Key, keys);
+
+        return ActionRefusal.Bad(
+            $"\"{written.Path}\" is unknown{allowed}{NearestName.Suggest(written.Key, keys)}",
+            [.. nearest.Select(key => (written with { Key = key }).Path)]);
+    }
+
+    private static ActionRefusal? RefuseTooManyNames(List<Value> values)
+    {
+        var names = values.Select(
+            value => AppKey.Parse(value.Key)?.App ?? NamedRunTime.FindPattern(value.Key));
+
+        return names.OfType<string>().Distinct().Count() > AppDesign.AppsMax
+            ? ActionRefusal.Bad($"{Name} keeps at most {AppDesign.AppsMax} apps and patterns; "
+                + $"{AppKey.Prefix}{AppDesign.All}.KEY states a key for all apps")
+            : null;
+    }
+
+    private static bool IsOfPattern(Value value) => NamedRunTime.FindPattern(value.Key) is not null;
 
     /// <summary>A new statement replaces an earlier one that contradicts it.</summary>
     private static Value[] Implied(List<Value> values)

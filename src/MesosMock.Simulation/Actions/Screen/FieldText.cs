@@ -48,6 +48,10 @@ internal static class FieldText
         [FrameworkDesign.UnreachableWaitKey] = "replaces unreachable after",
         [FrameworkDesign.GangSizeKey] = "tasks restarted per failure",
         [FrameworkDesign.CalmTimeKey] = "calm time",
+        [AppDesign.VersionsKey] = "versions",
+        [AppDesign.KeepsUnhealthyTasksKey] = "keeps unhealthy tasks",
+        [AppDesign.MaxAttemptsKey] = "attempts for each job",
+        [AppDesign.ConstantFlowKey] = "new jobs keep coming",
     };
 
     /// <summary>The label of a parameter of an action.</summary>
@@ -59,7 +63,14 @@ internal static class FieldText
     public static string SubjectOf(string name) =>
         SettingText.FindLabel(name) is { } label ? $"\"{label}\"" : LabelOf(name);
 
-    public static string LabelOfExpectation(string key) => Expectations[key];
+    public static string LabelOfExpectation(string key) => AppKey.Parse(key) switch
+    {
+        null when NamedRunTime.FindPattern(key) is { } pattern =>
+            $"run time of tasks like {pattern}",
+        null => Expectations[key],
+        { App: AppDesign.All } ofAll => $"all apps, {Expectations[ofAll.Key]}",
+        { } ofOne => $"{ofOne.App}, {Expectations[ofOne.Key]}",
+    };
 
     /// <summary>A value of the expectation, such as <c>time limit: 10s</c>.</summary>
     public static string Describe(KeyValuePair<string, string> expected)

@@ -26,6 +26,11 @@ internal static class AcceptHandler
         var refusal = RefusalPeriod.Of(call.Filters);
         var refusedBefore = framework.RefusedLaunch;
         var grant = Consume(offers, refusal, framework, simulator);
+        if (IsDecline(call.Operations))
+        {
+            offers.ForEach(simulator.Observers.OnOfferUnused);
+        }
+
         foreach (var operation in DropMalformed(call.Operations, grant, simulator))
         {
             Apply(operation, grant, simulator);
@@ -62,6 +67,11 @@ internal static class AcceptHandler
                 : MasterCounter.MessagesLaunchTasks);
         }
     }
+
+    /// <summary>Many frameworks decline an offer by accepting it without a task.</summary>
+    private static bool IsDecline(Repeated<OfferOperation> operations) => operations.IsEmpty
+        || (operations is [{ Type: OfferOperationType.Launch } launch]
+            && LaunchedTasks.Of(launch).IsEmpty);
 
     private static OfferedResources Consume(
         List<Offer> offers, TimeSpan refusal, Framework framework, Simulator simulator)

@@ -27,6 +27,7 @@ internal static class OfferCalls
 
             simulator.Offers.Remove(offer, OfferOutcome.Declined, refusal);
             framework.Metrics.OffersDeclined++;
+            simulator.Observers.OnOfferUnused(offer);
             simulator.Allocator.Recover(offer, offer.Resources, refusal);
         }
 

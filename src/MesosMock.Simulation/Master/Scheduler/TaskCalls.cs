@@ -24,6 +24,7 @@ internal static class TaskCalls
             return;
         }
 
+        simulator.Observers.OnKillAsked(task);
         task.KillAskedAt ??= simulator.Now;
         framework.Succession.OnOver(
             task, task.KeepsRunning(simulator), needsReplacement: !task.State.IsTerminal());

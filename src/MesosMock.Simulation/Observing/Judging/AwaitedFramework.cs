@@ -30,7 +30,18 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         _hasBaseline && Judge?.Problem is null or { Kind: ProblemKind.RecentChange } ? Judge : null;
 
     /// <summary>The journal entry up to which a wait has had its verdict.</summary>
-    public long JudgedUpTo { get; set; }
+    public long JudgedUpTo
+    {
+        get;
+        set
+        {
+            field = value;
+            JudgedAt = simulator.Now;
+        }
+    }
+
+    /// <summary>When that was; null before.</summary>
+    public Instant? JudgedAt { get; private set; }
 
     public HealthHistory History =>
         (Judge ?? judges.ForWaits.FirstOrDefault())?.History ?? _absence;
@@ -53,7 +64,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
         else if (HasNewWorkload() || HasOutdatedBaseline())
         {
-            Judge?.AssumeBaseline(judges.IsSmallEnoughForCensus, earlierReplicas: 0);
+            Judge?.AssumeBaseline(judges.IsSmallEnoughForCensus);
         }
     }
 
@@ -166,15 +177,22 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             return unsteady;
         }
 
-        // A repair makes a judge forget what its framework has done, but not the story.
-        var ofStories = question.FailuresAfter is { } after
-            ? simulator.Observers.Failures.FindWeakness(after)
-            : null;
-        var weak = ofOthers.Select(other => other.SoFar).Prepend(judges.BystanderVerdict)
-            .FirstOrDefault(other => other is { Verdict: Verdict.Weak });
-        return own.Judgement.Verdict == Verdict.Pass && (weak is not null || ofStories is not null)
-            ? own with { Judgement = Verdicts.Weaken(own.Judgement, ofStories ?? weak?.Weakness) }
-            : own;
+        // Each failure has its own baseline, and its story has the differences from that.
+        var ofStories = question is { FailuresAfter: { } after, Policy.IsPrecondition: false }
+            ? simulator.Observers.Failures.FindDifferences(after)
+            : [];
+        var ofBystanders = ofOthers.Select(other => other.SoFar)
+            .Prepend(judges.BystanderVerdict)
+            .OfType<Judgement>()
+            .Where(other => other.IsRemarkable && !question.Policy.IsPrecondition)
+            .Select(Verdicts.WithoutGuesses)
+            .ToList();
+        var pass = ofBystanders.Exists(other => other.Verdict == Verdict.Weak)
+            ? Verdicts.Weaken(own.Judgement)
+            : own.Judgement;
+        var differences = ofStories.Concat(ofBystanders.SelectMany(other => other.Differences));
+
+        return own with { Judgement = Verdicts.WithDifferences(pass, differences) };
     }
 
     private bool IsOfOtherFramework(Judge other) => other.Framework != Judge?.Framework;
@@ -201,7 +219,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             _isDisturbed = true;
         }
 
-        // An app that has changed its number at a failure stays weak until the next action.
+        // An app that has changed its number at a failure stays unclear until the next action.
         if (HasNewWorkload() && isStable && judge.Steady is { HasChangedAtFailure: false })
         {
             var tasks = Counts.Of(judge.LearnBaseline().Replicas, "task");
@@ -211,11 +229,12 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
     private bool HasNewWorkload() => !_isDisturbed && !AreStoriesOpen
         && (Judge?.Problem is { Guess: Guess.SameTasks, Found: > 0 }
-            || Judge?.Steady is { NewNumber: not null });
+            || Judge?.Steady is { HasNewNumber: true });
 
-    /// <summary>Whether the next failure needs a new baseline, although no wait does.</summary>
-    private bool HasOutdatedBaseline() => !_isDisturbed && !AreStoriesOpen
-        && HealthyJudge is { Suspicion.Guess: Guess.SameTasks } or { Steady.HasNewApp: true };
+    /// <summary>Whether the next failure is compared with the present, although no wait needs a new
+    /// baseline.</summary>
+    private bool HasOutdatedBaseline() => !AreStoriesOpen
+        && (HealthyJudge is not null || (!_isDisturbed && Judge?.Problem is { AtWorst: not null }));
 
     /// <summary>Chooses the framework that a wait for steady refers to. One mock may serve several
     /// tests in turn, each with its own framework.</summary>
@@ -224,7 +243,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         // Jobs need no learning, and only the judge of the stories knows which of them were hit.
         // Nor would a new judge know that an app has another number of tasks.
         var ofStories = AreStoriesOpen ? judges.All.FirstOrDefault() : null;
-        if (ofStories is { HasJobs: true, Steady.Replicas: 0 } or { Steady.NewNumber: not null })
+        if (ofStories is { HasJobs: true, Steady.Replicas: 0 } or { Steady.HasNewNumber: true })
         {
             KeepBaselineOf(ofStories);
         }

@@ -141,7 +141,7 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
     /// <returns>Null unless the framework may still wait for unreachable tasks.</returns>
     public Doubt? FindWait(Problem problem, FrameworkDesign design, IEnumerable<Agent?> agents)
     {
-        if (design.UnreachableWait is not { } wait || problem.Damage != Damage.Lost)
+        if (design.Of(problem.App).UnreachableWait is not { } wait || problem.Damage != Damage.Lost)
         {
             return null;
         }

@@ -74,13 +74,20 @@ internal sealed record Expectation
             return design;
         }
 
+        // The kind batch would explain a flow of jobs that stops.
+        if (Kind == FrameworkKind.Batch && !IsKindKnown && !AreAllTasksJobs && Seen.HasFlow)
+        {
+            return design;
+        }
+
         if (IsOfJobs)
         {
             return design with { Kind = MayFinish ? FrameworkKind.Batch : FrameworkKind.Queue };
         }
 
         // A condition replaces the guessed count, also if it was stated after the failure.
-        var isCountExpected = Services > 0 && !Seen.MayGrow && Stated.Healthy is null;
+        var isCountExpected =
+            Services > 0 && !Seen.MayGrow && Stated.Healthy is null && !Stated.CountsAnApp();
         return isCountExpected ? design with { Replicas = Services } : design;
     }
 
@@ -127,6 +134,9 @@ internal sealed record SeenWork(
     public WorkEnd End { get; init; }
 
     public bool HasFinishedJob { get; init; }
+
+    /// <inheritdoc cref="JobFlow.HasFlowed"/>
+    public bool HasFlow { get; init; }
 
     /// <inheritdoc cref="FinishedWork.IsFollowedByOtherWork"/>
     public bool IsFollowedByOtherWork { get; init; }

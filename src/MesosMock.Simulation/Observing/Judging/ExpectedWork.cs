@@ -2,225 +2,221 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Checks that a framework runs the tasks that it should: by the user's settings where
-/// given, and otherwise by its baseline workload.</summary>
-/// <param name="baseline">The framework's services when it was steady.</param>
-/// <param name="design">What the user has stated about the framework.</param>
-/// <param name="health">The condition and the probe; null without either.</param>
-/// <param name="isService">Distinguishes services from jobs.</param>
-/// <param name="since">The time of the baseline.</param>
-internal sealed class ExpectedWork(
-    WorkComparison baseline,
-    FrameworkDesign design,
-    StatedHealth? health,
-    Func<ClusterTask, bool> isService,
-    Instant since)
+/// <summary>What one framework should run from a baseline on: by the user's statements where given,
+/// and otherwise as at the baseline.</summary>
+internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, Simulator simulator)
 {
-    private readonly Instant _since = since;
-    private Instant _steadyAt = since;
-    private long? _examinedFingerprint;
-    private Problem? _copies;
+    // An offer that a framework has declined without a filter of its own comes back after 5 s.
+    private static readonly TimeSpan StartPauseMin = TimeSpan.FromSeconds(5);
 
-    public WorkComparison Baseline => baseline;
+    // What the count of services rests on. If that changes, as with "expect set kind=queue" or when
+    // a supposed service finishes, the services are counted again.
+    private ClusterOptions _countedBy = simulator.Options;
+    private ServiceBasis? _countedOn;
 
-    /// <summary>Whether the judge compares which work the tasks do, and not only how many tasks
-    /// run.</summary>
-    public bool TakesCensus { get; set; } = true;
+    public ServiceJudge Services { get; } = new(baseline, presence, simulator);
 
-    /// <summary>Compares the number of running service tasks with an expected number.</summary>
-    /// <returns>Null if the expected number of services runs.</returns>
-    public static Problem? CompareCount(TaskSurvey tasks, int replicas, string framework)
+    public ServiceBaseline Baseline => Services.Baseline;
+
+    /// <summary>How many services the framework keeps running.</summary>
+    public int Replicas => Services.Replicas;
+
+    /// <summary>Whether an app has got another number of tasks amid a failure.</summary>
+    public bool HasChangedAtFailure { get; private set; }
+
+    /// <summary>Whether an app has, or has had, another number of tasks, perhaps by design.
+    /// </summary>
+    public bool HasNewNumber => Services.Problem is { AtWorst.IsOfNumber: true }
+        || Services.Differences.Any(difference => difference.IsOfNumber);
+
+    private Framework Framework => presence.Framework;
+
+    /// <summary>Notes whether a baseline that was taken at once may lack services.</summary>
+    /// <param name="earlier">The work at the baseline before; null for none.</param>
+    /// <param name="tasks">The present tasks.</param>
+    /// <param name="isStated">Whether the user has said what must run.</param>
+    public void AssumeStart(ExpectedWork? earlier, TaskSurvey tasks, bool isStated)
     {
-        if (tasks.Running == replicas)
+        // A launch that has answered a failure is no sign of scaling up.
+        var isComplete = earlier is { Baseline.MayGrow: false }
+            && (Replicas <= earlier.Replicas || Baseline.Account.HasGrownAmidFailure);
+        var mayGrow = Replicas == 0 || (!isComplete && MayBeStarting(tasks));
+        Services.Baseline = Baseline with { MayGrow = mayGrow && !isStated };
+    }
+
+    /// <summary>Follows a change of which tasks are services: the user has stated something, or
+    /// some have turned out to be jobs.</summary>
+    /// <param name="kinds">The kinds of the framework's tasks.</param>
+    /// <param name="before">The tasks at the last poll.</param>
+    /// <param name="isService">Tells services from jobs.</param>
+    /// <returns>The tasks by their new kinds; null if no kind has changed.</returns>
+    public TaskSurvey? FollowKinds(
+        TaskKinds kinds, TaskSurvey before, Func<ClusterTask, bool> isService)
+    {
+        var options = simulator.Options;
+        if (ReferenceEquals(options, _countedBy) && kinds.Basis == _countedOn)
         {
             return null;
         }
 
-        var kind = tasks.Running < replicas ? ProblemKind.WorkMissing : ProblemKind.TooManyTasks;
-        return new(kind, framework) { Found = tasks.Running, Expected = replicas };
+        var isRestated = options.Design.Replicas != _countedBy.Design.Replicas
+            || options.Changes.RunTime != _countedBy.Changes.RunTime;
+        _countedBy = options;
+        _countedOn = kinds.Basis;
+        var lostJobs = Framework.Succession.Unreplaced.Where(task => task.IsAccounted);
+        var wereJobs = before.Jobs.Concat(lostJobs).ToHashSet();
+        if (!isRestated && Baseline.Services.All(isService) && !wereJobs.Any(isService))
+        {
+            return null;
+        }
+
+        kinds.FollowStatement();
+        var tasks = new TaskSurvey(Framework, simulator, isService);
+        Reclassify(tasks, isService, wereJobs.Contains);
+
+        return tasks;
     }
 
-    /// <summary>Keeps the baseline after the user has changed <c>[framework]</c>.</summary>
-    public ExpectedWork Restate(FrameworkDesign stated, StatedHealth? statedHealth) =>
-        new(baseline, stated, statedHealth, isService, _since);
-
-    /// <summary>Forgets that work ran twice, so that the next test is not blamed for it.</summary>
-    public void ForgetCopies() => _copies = null;
-
-    public void OnSteady(Instant now)
+    /// <summary>Compares the services with the baseline.</summary>
+    /// <param name="judge">The judge, with what it has found at its last poll.</param>
+    /// <param name="tasks">The present tasks.</param>
+    /// <param name="passed">The time since then in which the framework could act.</param>
+    /// <param name="isDisturbed">Whether the framework has met a failure since it was steady.
+    /// </param>
+    public void Update(Judge judge, TaskSurvey tasks, TimeSpan passed, bool isDisturbed)
     {
-        _steadyAt = now;
-        baseline.OnSteady();
+        var observers = simulator.Observers;
+        if (observers.ServicesOf(Framework) is var account && account != Baseline.Account)
+        {
+            Services.Baseline = Baseline.Under(account);
+        }
+
+        // A framework that is mending a failure may go on with its start afterwards.
+        if (Baseline.MayGrow && judge.Problem is not { EndsByItself: false }
+            && !MayBeStarting(tasks))
+        {
+            Services.Baseline = Baseline with { MayGrow = false };
+        }
+
+        var rules = new ServiceRules(Baseline, judge.Design, Framework, simulator)
+        {
+            Settings = judge.Expected,
+            HasStatedHealth = judge.HasStatedHealth,
+            Running = tasks.Running,
+        };
+        var view = new ServiceView(
+            judge.Design, judge.IsService, simulator.AgentTable.All, judge.TakesCensus);
+        Services.Update(tasks, view, rules, observers.TimeLimits.AreOff ? TimeSpan.Zero : passed);
+        HasChangedAtFailure =
+            HasNewNumber && (HasChangedAtFailure || isDisturbed || observers.Failures.IsFollowing);
     }
 
-    /// <param name="framework">The framework.</param>
-    /// <param name="tasks">Its tasks.</param>
+    /// <param name="tasks">The framework's present tasks.</param>
+    /// <param name="ofHealth">What the condition or the probe has found; null for nothing.</param>
     /// <param name="ofJobs">The problem of its jobs; null for none.</param>
     /// <returns>Null if the framework runs what it should.</returns>
-    public Problem? Examine(Framework framework, TaskSurvey tasks, Problem? ofJobs)
+    public Problem? FindProblem(TaskSurvey tasks, Problem? ofHealth, Problem? ofJobs)
     {
-        var ofServices = health is null
-            ? CompareWithBaseline(tasks) ?? FindRefused(framework, tasks)
-            : ExamineStated(health, tasks, framework.Info.Name);
-        var isFinal = _copies is { IsFinal: true };
-        if (health is not null && !isFinal && tasks.Fingerprint != _examinedFingerprint)
+        var ofServices = Services.Problem;
+        if (ofJobs is { IsFinal: true })
         {
-            _examinedFingerprint = tasks.Fingerprint;
-            _copies = TakesCensus ? FindCopies(framework, tasks) : null;
+            return ofJobs;
         }
 
-        var ofHistory = _copies ?? ofJobs;
-        if (ofHistory is { IsFinal: true })
-        {
-            return ofHistory;
-        }
-
-        if (ofServices is { IsOfStatedHealth: true })
+        if (ofHealth is not null)
         {
             // If "count(task(*)) == 3" fails since web-1 runs twice, the verdict names the copies.
-            return ofHistory is { Kind: ProblemKind.WorkTwice }
-                ? ofServices with { Tasks = ofHistory.Tasks, Labels = ofHistory.Labels }
-                : ofServices.About();
+            var twice = ofServices is { Kind: ProblemKind.WorkTwice } ? ofServices : ofJobs;
+            var unmet = ofHealth with { Found = tasks.Running, Expected = Replicas };
+
+            return twice is { Kind: ProblemKind.WorkTwice }
+                ? unmet with { Tasks = twice.Tasks, Labels = twice.Labels }
+                : unmet;
         }
 
-        var eviction = tasks.Evicted is { } task ? WorkComparison.Changing(task) : null;
-        if (ofServices is { Kind: ProblemKind.WorkMissing } && MayWaitForUnreachable(ofServices))
-        {
-            return ofServices with { Guess = Guess.ReplacesUnreachable };
-        }
+        // A problem that may be a design must not hide one that fails the framework.
+        var isMilder =
+            ofServices is { AtWorst: not null } && ofJobs is { AtWorst: null, EndsByItself: false };
 
-        return ofServices ?? ofHistory ?? eviction;
+        return (isMilder ? ofJobs : ofServices ?? ofJobs)
+            ?? (tasks.Evicted is { } task ? ServiceJudge.Changing(task) : null);
     }
 
-    /// <summary>The tasks of each service that ran more than once at the last examination, the
-    /// oldest first.</summary>
-    public List<ClusterTask[]> ListCopies(TaskSurvey tasks)
+    /// <summary>What a pass has not verified about the framework's services.</summary>
+    public IEnumerable<string> FindUnverified(bool hasStatedHealth, bool takesCensus)
     {
-        var named = _copies is null ? baseline.AllCopies : [_copies.Tasks];
-        if (named is [])
-        {
-            return baseline.HasKeptCopy ? [TaskSuccession.FindReturnedCopy(tasks.Services)] : [];
-        }
-
-        var byId = tasks.Services.ToLookup(task => task.Id.Value);
-        var groups = named.Select(ids => ids.SelectMany(id => byId[id]));
-        return [.. groups.Select(group => group.OrderBy(task => task.LaunchedAt).ToArray())];
-    }
-
-    /// <summary>What the judge could not verify about the framework's work, although it found no
-    /// problem.</summary>
-    public IEnumerable<string> FindUnverified()
-    {
-        if (health is null && baseline is { IsByNumber: true, Replicas: > 0 })
+        if (!hasStatedHealth && Services.IsByNumber && Replicas > 0)
         {
             yield return JudgementText.SameWork;
         }
 
-        if (health is not null && !TakesCensus && baseline.Replicas > 0)
+        if (hasStatedHealth && !takesCensus && Replicas > 0)
         {
             yield return "that no work runs twice (too many tasks)";
         }
-    }
 
-    private Problem? CompareWithBaseline(TaskSurvey tasks)
-    {
-        var problem = baseline.Compare(tasks, TakesCensus);
-        if (problem is not { IsOfWorkload: true })
+        if (hasStatedHealth && Services.ToleratedKills is [_, ..] killed)
         {
-            return problem;
+            yield return $"that it meant to kill {TaskLabel.List(killed, JudgementText.NamesMax)}";
         }
 
-        var isStated = design.Replicas is not null && problem.Found != problem.Expected;
-        var isReturnedCopy = problem.Kind is ProblemKind.WorkTwice or ProblemKind.TooManyTasks
-            && TaskSuccession.FindReturnedCopy(tasks.Services) is not [];
-        return isStated || isReturnedCopy ? problem : problem with { Guess = Guess.SameTasks };
+        if (Services.HasUntestedCopy)
+        {
+            yield return JudgementText.KillsCopy;
+        }
     }
 
-    /// <summary>A service whose launch a ratio has refused was never a task, so no baseline has it.
-    /// </summary>
-    private Problem? FindRefused(Framework framework, TaskSurvey tasks)
+    /// <summary>The tasks that have ended against the framework's will since a moment.</summary>
+    public IEnumerable<ClusterTask> FindLost(Instant since, Func<ClusterTask, bool> isService) =>
+        Framework.ListedTasks.Where(task => task.OverAt >= since
+            && task.State is not (TaskState.Finished or TaskState.Running)
+
+            // A KILL for a job that had already failed does not excuse its retry.
+            && !(task.IsKillAsked && (task.State == TaskState.Killed || isService(task))));
+
+    /// <summary>Whether more services may follow. A framework shows that its start is over when it
+    /// has declined an offer, and has paused for longer than between its launches.</summary>
+    private bool MayBeStarting(TaskSurvey tasks)
     {
-        var waiting = framework.Succession.RefusedCount > 0 ? framework.Succession.Unreplaced : [];
-        var refused = waiting.Where(task => task.IsRefused && task.LaunchedAt >= _since);
-        string[] names = [.. refused.Where(isService).Select(task => task.Info.Name)];
-        if (names is [])
+        var account = Baseline.Account;
+        if (tasks.Services is not [var task, ..])
         {
-            return null;
+            return true;
         }
 
-        return new(ProblemKind.WorkMissing, framework.Info.Name)
+        var speed = simulator.Clock.Speed;
+        var age = simulator.Now - account.GrewAt;
+        var hasShownEnd = Framework.Metrics.OffersDeclined > account.DeclinedWhenGrown
+            || Framework.Roles.Exists(role => role.IsSuppressed) || Framework.Offers.Count > 0;
+
+        return age < Durations.Max(StartPauseMin * speed, 2 * account.LongestPause)
+            || (!hasShownEnd && (age < Steadiness.LearningTime * speed
+                || new Obstacles(Framework, simulator).FindLackOfOffers([task]) is not null));
+    }
+
+    /// <summary>What the other services have done since the baseline stays.</summary>
+    private void Reclassify(
+        TaskSurvey tasks, Func<ClusterTask, bool> isService, Func<ClusterTask, bool> wasJob)
+    {
+        var kept = Baseline.Apps.Select(WithoutJobs).Where(app => app.Tasks is not []).ToList();
+        var lost = Framework.Succession.Unreplaced
+            .Where(task => isService(task) && task.OverAt >= Baseline.At);
+        var added = tasks.Services.Where(task => !task.IsKillAsked).Concat(lost)
+            .Where(task => wasJob(task) && !kept.Exists(app => app.Name == task.App))
+            .DistinctBy(task => task.Replica)
+            .GroupBy(task => task.App)
+            .Select(app => AppBaseline.Of(app.Key, [.. app]));
+
+        // What follows a job may look like a service until it finishes, too.
+        var hasNewJobs = !Baseline.Services.All(isService);
+        Services.Baseline = Baseline with
         {
-            Tasks = names,
-            Found = tasks.Running,
-            Expected = tasks.Running + names.Length,
-            Guess = Guess.SameTasks,
+            Apps = [.. kept, .. added],
+            MayGrow = Baseline.MayGrow || hasNewJobs || Baseline.Apps is [],
         };
-    }
 
-    private Problem? ExamineStated(StatedHealth stated, TaskSurvey tasks, string name)
-    {
-        if (stated.FindProblem(name) is { } problem)
-        {
-            return problem with { Found = tasks.Running, Expected = baseline.Replicas };
-        }
-
-        return design.Replicas is { } replicas ? CompareCount(tasks, replicas, name) : null;
-    }
-
-    /// <summary>Searches for copies among services that are not compared with the baseline.
-    /// </summary>
-    private Problem? FindCopies(Framework framework, TaskSurvey tasks)
-    {
-        var live = tasks.Services;
-        var hasResubscribed = framework.ReregisteredAt >= _steadyAt;
-        var lost = live.Count < 2 ? [] : baseline.Lost.ToList();
-        var hasReason =
-            hasResubscribed || lost is not [] || live.Exists(task => task.OverAt is not null);
-        if (live.Count < 2 || !hasReason)
-        {
-            return null;
-        }
-
-        var copies = TaskSuccession.FindReturnedCopy(live);
-        var hasSurplus = tasks.Running > baseline.Replicas;
-        if (WorkComparison.NameCopies(copies, hasSurplus) is [])
-        {
-            copies = ServiceCopies.Find(framework, live, lost.Min(task => task.OverAt));
-        }
-
-        if (copies is not [var older, var newer])
-        {
-            return null;
-        }
-
-        var twice = new Problem(ProblemKind.WorkTwice, framework.Info.Name)
-            .About(older.Label, newer.Label);
-        var isReplacedTwice = lost.Exists(task => task.OverAt <= older.LaunchedAt
-            && ServiceCopies.WorkOf(task) == ServiceCopies.WorkOf(older));
-        if (older.OverAt is not null || isReplacedTwice)
-        {
-            return twice;
-        }
-
-        if (design.ReplacesHealthyTasks is true || older.IsKillAsked)
-        {
-            return null;
-        }
-
-        return design.ReplacesHealthyTasks is null
-            ? twice with { Guess = Guess.KeepsHealthyTasks }
-            : twice with { Kind = ProblemKind.HealthyTaskCopied, IsFinal = true };
-    }
-
-    /// <summary>Whether all missing work may still run on agents that are unreachable.</summary>
-    private bool MayWaitForUnreachable(Problem missing)
-    {
-        if (design.UnreachableWait is not null)
-        {
-            return false;
-        }
-
-        var lost = baseline.Lost.ToLookup(task => task.State == TaskState.Unreachable);
-        return !lost[false].Any() && lost[true].Count() >= missing.Lack;
+        AppBaseline WithoutJobs(AppBaseline app) => app.Tasks.TrueForAll(task => isService(task))
+            ? app
+            : AppBaseline.Of(app.Name, [.. app.Tasks.Where(isService)]);
     }
 }

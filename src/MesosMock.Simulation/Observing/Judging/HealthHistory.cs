@@ -171,15 +171,8 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="Judgement.Unverified"/>
     public IReadOnlyList<string> Unverified { get; init; } = [];
 
-    /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness { get; init; }
-
-    /// <summary>A copy that has ended, but later than a story's pass allows; null for none.
-    /// </summary>
-    public Problem? LongCopy { get; init; }
-
-    /// <inheritdoc cref="Judge.Suspicion"/>
-    public Problem? Suspicion { get; init; }
+    /// <inheritdoc cref="Judgement.Differences"/>
+    public IReadOnlyList<Problem> Differences { get; init; } = [];
 
     /// <inheritdoc cref="Judge.PatienceLeft"/>
     public TimeSpan PatienceLeft { get; init; }
@@ -231,9 +224,7 @@ internal sealed record Poll(TimeSpan At)
             && KindOfProblem() == earlier.KindOfProblem()
             && Doubt?.Kind == earlier.Doubt?.Kind
             && Problem?.AtWorst?.Kind == earlier.Problem?.AtWorst?.Kind
-            && Weakness?.Kind == earlier.Weakness?.Kind
-            && LongCopy?.Found == earlier.LongCopy?.Found
-            && Suspicion?.Kind == earlier.Suspicion?.Kind
+            && Differences.Select(KeyOf).SequenceEqual(earlier.Differences.Select(KeyOf))
             && WatchesJobs == earlier.WatchesJobs
             && LacksExitCode == earlier.LacksExitCode
             && HasEnded == earlier.HasEnded
@@ -243,6 +234,9 @@ internal sealed record Poll(TimeSpan At)
             && LintError == earlier.LintError
             && Unverified.SequenceEqual(earlier.Unverified);
     }
+
+    private static (ProblemKind, string) KeyOf(Problem difference) =>
+        (difference.Kind, difference.App);
 
     private (ProblemKind Kind, bool IsFinal, Guess Guess)? KindOfProblem() =>
         Problem is { } problem ? (problem.Kind, problem.IsFinal, problem.Guess) : null;

@@ -36,7 +36,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private (Poll? Poll, TaskCopy[] Tasks) _copies = (null, []);
     private Trouble? _trouble;
     private long _failuresWhenSteady;
-    private (TimeSpan Took, TimeSpan RealAt)? _recovery;
+    private (TimeSpan Took, Instant At, TimeSpan RealAt)? _recovery;
 
     /// <summary>The newest record of the framework, under its newest id.</summary>
     public Framework Framework { get; set; } = first;
@@ -94,9 +94,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         }
 
         // The line goes on showing an unhealthy task, and so sees when that really recovers.
-        var isAccepted = judge is { Suspicion: not null, Unhealthy: null }
-            or { Steady.Fewer.Daemon: not null };
-        if (judgement.HasRecovered && isAccepted)
+        if (judgement.IsAsked && judge.Unhealthy is null)
         {
             _trouble?.GiveUp();
         }
@@ -211,8 +209,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         health = WithSilence(health, problem);
         if (problem is null)
         {
-            var isRecent = RealNow - _recovery?.RealAt < RecoveryShownFor;
-            return health with { RecoveredIn = isRecent ? _recovery?.Took : null };
+            return health with { RecoveredIn = FindRecoveryTime() };
         }
 
         var stories = simulator.Observers.Stories;
@@ -233,6 +230,24 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             TimeLeft = timeLeft,
             IsRoutine = stories.KeepsFailing && IsRoutine(timeLeft),
         };
+    }
+
+    /// <summary>One failure may bring several problems, such as a lost task and later its stray.
+    /// Its story has one time for it, which the line repeats.</summary>
+    /// <returns>Null unless the framework has recovered lately.</returns>
+    private TimeSpan? FindRecoveryTime()
+    {
+        if (_recovery is not { } recovery || RealNow - recovery.RealAt >= RecoveryShownFor)
+        {
+            return null;
+        }
+
+        var stories = simulator.Observers.Stories;
+        var times = stories.Drafts
+            .Where(story => story.IsAbout(Framework.Info.Name, recovery.At))
+            .Select(story => story.End.TimeToRecover);
+        var ofStory = stories.KeepsFailing ? null : times.LastOrDefault(time => time is not null);
+        return ofStory ?? recovery.Took;
     }
 
     /// <summary>The line turns green as soon as the last task runs again, without the calm time
@@ -294,14 +309,14 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private Problem? ProblemOf(Judge judge) => WithoutCalm(judge.PresentProblem)
         ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
 
-    /// <summary>An unhealthy task or a half-done upgrade prevents a pass, so the line shows it,
-    /// too. An upgrade while no story is open is normal work, and is not shown.</summary>
+    /// <summary>The line also shows a task that was unhealthy before the failure.</summary>
     private Problem? ProblemOrSuspicionOf(Judge judge)
     {
-        var suspicion = judge == _ofStories?.Judge || judge.Unhealthy is not null
-            ? judge.Suspicion
-            : null;
-        return ProblemOf(judge) ?? suspicion?.AsWeakAtWorst();
+        var unhealthy =
+            judge is { HasStatedHealth: false, Steady: not null } ? judge.Unhealthy : null;
+
+        return ProblemOf(judge)
+            ?? (unhealthy is null ? null : unhealthy with { AtWorst = unhealthy });
     }
 
     private Judge? ChooseJudge()
@@ -344,7 +359,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         {
             // A returned copy that is killed at once must not turn "recovered in 4.0 s" into
             // "recovered in 0.0 s".
-            _recovery = (took, RealNow);
+            _recovery = (took, simulator.Now, RealNow);
         }
     }
 
@@ -383,7 +398,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
         // Without a failure, the framework may run other tasks and call more often as it likes.
         var isChoice = problem is { Guess: Guess.SameTasks } or { Kind: ProblemKind.CallFlood };
-        if ((isChoice || _own.Steady is { Growth: not null }) && !_isOwnDisturbed)
+        if ((isChoice || _own.Differences is not [] || problem is { AtWorst: not null })
+            && !_isOwnDisturbed)
         {
             _own = BeginJudge(settings, isSmall);
         }
@@ -392,7 +408,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private Judge BeginJudge(JudgeSettings settings, bool isSmall)
     {
         var judge = new Judge(Framework, settings, simulator, new HealthHistory());
-        judge.AssumeBaseline(learnsWork: isSmall, earlierReplicas: 0);
+        judge.AssumeBaseline(learnsWork: isSmall);
         Poll(judge, isSmall);
         return judge;
     }
@@ -435,7 +451,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             var isFree = judge.HasStatedHealth && judge.Design.Replicas is null;
 
             // The same holds while a framework is still starting its first tasks.
-            isFree |= problem.EndsByItself && judge.Steady is { MayGrow: true };
+            isFree |= problem.EndsByItself && judge.Steady is { Baseline.MayGrow: true };
             return (judge.Running, isFree ? Math.Max(replicas, judge.Running) : replicas);
         }
 

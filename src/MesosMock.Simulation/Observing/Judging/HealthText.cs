@@ -132,7 +132,7 @@ internal static class HealthText
 
     /// <summary>Such as <c>fails in 1:28</c>.</summary>
     public static string CountdownOf(TimeSpan left, Problem? problem = null) =>
-        $"{(problem?.AtWorst is null ? "fails" : "weak")} in {SpanText.Countdown(left)}";
+        $"{(problem?.AtWorst is null ? "fails" : "unclear")} in {SpanText.Countdown(left)}";
 
     /// <summary>What the user has stated for the next verdict; empty for nothing.</summary>
     public static string AssumptionOf(FrameworkHealth health, ClusterView view)
@@ -192,18 +192,18 @@ internal static class HealthText
             ProblemKind.NotSubscribed => "not subscribed",
             ProblemKind.StreamSilent => "its stream is silent",
             ProblemKind.Unanswered => "does not answer",
+            ProblemKind.OffersUnanswered => "does not answer its offers",
             ProblemKind.CallFlood => $"{problem.Found:N0} calls a second",
             ProblemKind.WorkMissing when problem.Tasks.Count is > 0 and <= NamesMax =>
                 $"{tasks} missing",
             ProblemKind.WorkMissing => $"{problem.Lack:N0} missing",
             ProblemKind.WorkTwice or ProblemKind.HealthyTaskCopied => DescribeCopies(copies, tasks),
-            ProblemKind.TooManyTasks => $"{problem.Found - problem.Expected:N0} too many",
+            ProblemKind.TooManyTasks or ProblemKind.AppGrown =>
+                $"{problem.Found - problem.Expected:N0} too many",
             ProblemKind.HealthyTaskKilled => $"killed a healthy task: {tasks}",
             ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} unhealthy",
             ProblemKind.TaskUnhealthy => $"{problem.Found:N0} tasks unhealthy",
             ProblemKind.UpgradeUnfinished => "upgrading",
-            ProblemKind.FewerAfterKills or ProblemKind.FewerAfterUpgrade =>
-                $"{problem.Lack:N0} fewer",
             ProblemKind.TaskStarting or ProblemKind.TaskChanging => $"{tasks} {state}",
             _ => problem.Text,
         };

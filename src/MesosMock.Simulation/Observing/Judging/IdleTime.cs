@@ -60,8 +60,8 @@ internal sealed class IdleTime(Simulator simulator)
     {
         var framework = judge.Framework;
         var calmTime = judge.Design.CalmTime;
-        var hasUnreachable = framework.UnreachableTasks.Count > 0;
-        var ownWait = hasUnreachable ? judge.Design.UnreachableWait : null;
+        var ownWait =
+            framework.UnreachableTasks.Max(task => judge.Design.Of(task.App).UnreachableWait);
 
         // The framework also counts as steady while the master has not noticed the missing agent,
         // since it knows of no failure yet.

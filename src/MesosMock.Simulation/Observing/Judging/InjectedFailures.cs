@@ -15,9 +15,8 @@ internal interface IInjectedFailures
     /// <see cref="State"/> first.</summary>
     long Steps { get; }
 
-    /// <summary>What a framework has done in a failure after a journal entry that no time limit
-    /// excuses, and that makes its story weak; null for nothing.</summary>
-    Problem? FindWeakness(long after);
+    /// <summary>The differences of the stories after a journal entry.</summary>
+    IEnumerable<Problem> FindDifferences(long after);
 }
 
 /// <summary>How far the injected failures have got. A failure is named by the journal entry of its

@@ -16,9 +16,6 @@ internal sealed class JobAccount(JobAccounts accounts)
     // So many different jobs show that the framework gives each job its own signs.
     private const int DistinctJobsMin = 4;
 
-    // A queue begins its next job this soon after one has finished. A filter may delay it by 5 s.
-    private static readonly TimeSpan FollowingTime = TimeSpan.FromSeconds(7);
-
     private readonly JobIndex _index = new();
     private readonly Dictionary<string, JobLaunch> _live = [];
     private readonly LinkedDictionary<string, JobLaunch> _lostLaunches = new();
@@ -28,6 +25,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     private readonly Queue<JobRepeat> _repeats = new();
     private readonly Dictionary<RepeatKind, JobRepeat> _firstUnprovoked = [];
     private readonly List<JobLaunch> _killedWhenBack = [];
+    private readonly HashSet<JobLaunch> _back = [];
     private long _finishedJobs;
     private long _retriedJobs;
     private long _lostJobs;
@@ -56,6 +54,8 @@ internal sealed class JobAccount(JobAccounts accounts)
     public Instant LaunchedAt { get; private set; }
 
     public Instant SubscribedAt { get; private set; }
+
+    public JobFlow Flow { get; } = new();
 
     public RetryWaits Waits => field ??= accounts.CreateWaits();
 
@@ -98,6 +98,10 @@ internal sealed class JobAccount(JobAccounts accounts)
 
     /// <summary>Null before the first job.</summary>
     public JobsView? View => Count == 0 ? null : _view ??= CreateView();
+
+    /// <summary>A task that has come back beside its retry is no further job.</summary>
+    private int RunningJobs =>
+        _live.Count - (_back.Count == 0 ? 0 : _back.Count(launch => launch.Job.Live > 1));
 
     private bool IsOneJobAgainAndAgain =>
         Count == 1 && _repeats.Any(repeat => repeat.Kind != RepeatKind.Return);
@@ -275,7 +279,7 @@ internal sealed class JobAccount(JobAccounts accounts)
     };
 
     private bool IsRecent(Instant? moment, Instant now) =>
-        now - moment <= FollowingTime * accounts.Speed;
+        now - moment <= JobFlow.FollowingTime * accounts.Speed;
 
     private bool IsWide(int width) =>
         width > 1 && (_widthMax >= StageWidthMin || Count < DistinctJobsMin);
@@ -315,6 +319,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         job.Add(launch);
         LaunchedAt = now;
         Start(launch);
+        Flow.Add(now, RunningJobs, newJob: launch.IsRetry ? null : launch.Name);
         if (_lost.Count > 0)
         {
             Waits.OnLaunchAhead(launch);
@@ -393,6 +398,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         launch.Job.Unanswered = Math.Max(0, launch.Job.Unanswered - 1);
         launch.Fate = JobFate.Running;
         launch.EndedAt = null;
+        _back.Add(launch);
         Start(launch);
     }
 
@@ -407,10 +413,12 @@ internal sealed class JobAccount(JobAccounts accounts)
     private void End(JobLaunch launch, JobFate fate, Instant now)
     {
         _live.Remove(launch.Id);
+        _back.Remove(launch);
         launch.Job.Live--;
         launch.Fate = fate;
         launch.EndedAt = now;
         Waits.OnEnd(launch);
+        Flow.Add(now, RunningJobs, isFinish: fate == JobFate.Finished);
         if (fate == JobFate.Lost)
         {
             OnLost(launch, now);

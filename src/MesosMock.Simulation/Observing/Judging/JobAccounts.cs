@@ -184,11 +184,13 @@ internal sealed class JobAccounts(Simulator simulator)
             && simulator.FrameworkTable.Known.Find(id) is { } subscriber)
         {
             Of(subscriber).OnSubscribed(simulator.Now);
+            simulator.Observers.ServicesOf(subscriber).OnSubscribed(simulator.Now);
         }
         else if (message.Update?.Status is { } status && status.State.IsFailure()
             && simulator.FrameworkTable.FindByStream(stream) is { } framework)
         {
             Of(framework).OnToldFailure(status.TaskId, status.State, simulator.Now);
+            simulator.Observers.ServicesOf(framework).OnToldFailure(status.TaskId, simulator.Now);
             if (_isInAccept)
             {
                 _toldInCall[status.TaskId] = status.State;

@@ -8,6 +8,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 {
     private const int NamesMax = 100;
     private const int AwaitedMax = 64;
+    private const int AppsMax = 4;
 
     // What happened until this moment belongs to an earlier test.
     private Instant _since = simulator.Now;
@@ -17,7 +18,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private bool _keepsFinished;
     private FrameworkDesign _design = new();
 
-    // The oldest lost job that makes a verdict weak at worst, and how long it has been waited for.
+    // The oldest lost job that makes a verdict unclear at worst, and how long it has been waited
+    // for.
     private JobLaunch? _waitedFor;
     private TimeSpan _waited;
 
@@ -32,14 +34,26 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private Instant _watchedUntil;
     private bool _awaitsRepeat;
     private TimeSpan? _awaitsExitUntil;
+    private FlowJudge? _flow;
 
     public JobAccount Account => simulator.Observers.Jobs.Of(presence.Framework);
 
     /// <summary>What keeps the framework from being steady; null for nothing.</summary>
     public Problem? Problem { get; private set; }
 
-    /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness { get; private set; }
+    /// <inheritdoc cref="Judgement.Differences"/>
+    public IReadOnlyList<Problem> Differences { get; private set; } = [];
+
+    /// <summary>Whether the verdict waits until further jobs show that their flow goes on.
+    /// </summary>
+    public bool AwaitsFlow => _flow is { IsWaiting: true };
+
+    /// <summary>What a pass has not verified about the jobs.</summary>
+    public string[] Unverified =>
+        _flow is { IsUnverified: true, IsWaiting: false } ? [JudgementText.FlowGoesOn] : [];
+
+    /// <summary>False where a test changes how long jobs run, and so their flow.</summary>
+    public bool FollowsFlow { get; set; } = true;
 
     /// <summary>The problem, if nothing can mend it; else null.</summary>
     public Problem? Harm => Problem is { IsFinal: true } ? Problem : null;
@@ -50,7 +64,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// <summary>The names of the lost jobs that fail the framework unless they run again.</summary>
     public IReadOnlyList<string> Owed { get; private set; } = [];
 
-    /// <summary>The time until a lost job that need not be retried makes the verdict weak.
+    /// <summary>When the first of those jobs was lost; null for none.</summary>
+    public Instant? OldestOwedSince { get; private set; }
+
+    /// <summary>The time until a lost job that need not be retried makes the verdict unclear.
     /// </summary>
     public TimeSpan PatienceLeft =>
         IsQueued ? Timeout - _lostFor : Limits.TimeForPass(_design) - _waited;
@@ -61,8 +78,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
     /// <summary>Whether a job of the failure still runs, or has only just ended. What the framework
     /// does at its end belongs to the failure.</summary>
-    public bool IsWatching =>
-        (_awaited is not null && Now < _watchesUntil) || Now < _awaitsExitUntil;
+    public bool IsWatching => AwaitsFlow || WatchesEnds;
 
     /// <summary>What <see cref="IsWatching"/> waits for, and for how long.</summary>
     public string DescribeWatch()
@@ -70,6 +86,11 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         if (_awaitsExitUntil is { } until)
         {
             return $"it waits for the exit code, at most {SpanText.Countdown(until - Now)}";
+        }
+
+        if (AwaitsFlow && _awaited is not [_, ..])
+        {
+            return JudgementText.AwaitsFlow;
         }
 
         return _awaited is [_, ..]
@@ -84,7 +105,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// <summary>Whether the framework has left after a job reached what may be its retry limit.
     /// Without retries, that is the first failure.</summary>
     public bool HasGivenUp => presence.Framework.HasLeft
-        && LostSince.Any(job => _design.RetriesJobs is false || JobRules.MayBeGivenUp(job));
+        && LostSince.Any(job => Rules.StatedOf(job).RetriesJobs is false
+            || JobRules.MayBeGivenUp(job));
 
     /// <summary>The guess that fails a framework which has left after a job's first failure. With
     /// <c>retries_jobs = false</c>, it would have given up as it may.</summary>
@@ -92,6 +114,9 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         presence.Framework.HasLeft && _design.RetriesJobs is null && LostSince.Any() && !HasGivenUp
             ? Guess.RetriesJobs
             : Guess.None;
+
+    private bool WatchesEnds =>
+        (_awaited is not null && Now < _watchesUntil) || Now < _awaitsExitUntil;
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
@@ -109,6 +134,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         Speed = simulator.Clock.Speed,
         LimitsOnAt = simulator.Observers.TimeLimits.OnAt,
     };
+
+    private JobProblems Problems => new(Rules, presence);
 
     private IEnumerable<JobRepeat> RepeatsSince =>
         Account.Repeats.Where(repeat => repeat.At >= _since);
@@ -155,6 +182,12 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public void OnStep()
     {
         _wasBusy = _failedAt is null ? Account.IsBusy(simulator.Now) : _wasBusy;
+        if (FollowsFlow && (_flow is null || (_failedAt is null && !_flow.IsOpen)))
+        {
+            _flow = FlowJudge.Begin(Account, simulator);
+        }
+
+        _flow?.OnStep();
         _failedAt ??= simulator.Now;
         _steadyAt = null;
         _awaited = null;
@@ -169,8 +202,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
     }
 
-    /// <summary>A test has ended as weak at a limit of its own. The next test must not inherit the
-    /// rest of a job's wait behind others.</summary>
+    /// <summary>A test has ended as unclear at a limit of its own. The next test must not inherit
+    /// the rest of a job's wait behind others.</summary>
     public void EndQueue()
     {
         if (IsQueued)
@@ -183,8 +216,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public void Clear()
     {
         Problem = null;
-        Weakness = null;
+        Differences = [];
+        _flow = null;
         Owed = [];
+        OldestOwedSince = null;
         IsQueued = false;
         _doubtful = [];
         _awaitsExitUntil = null;
@@ -210,6 +245,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// </summary>
     public void OnHealthy(TaskSurvey tasks)
     {
+        _flow?.OnHealthy();
         if (_failedAt is not null && _awaited is null)
         {
             _awaited = [.. tasks.Jobs.Where(EndsInTime).TakeLast(AwaitedMax)];
@@ -244,9 +280,21 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         var awaitsExit = hasLeft && host is { HasProcess: true, ExitCode: null };
         _awaitsExitUntil = awaitsExit ? _awaitsExitUntil ?? (Now + ExitWait) : null;
         Watch(hasLeft);
-        Weakness = FindAbandoned(rules);
-        var ofLost = ExamineLost(rules);
-        Problem = ExamineRepeats(rules) ?? ofLost ?? FindStartingRetry(tasks);
+        _flow = hasLeft ? null : _flow;
+        if (Problem is { Damage: Damage.Lost })
+        {
+            // A job may keep its place while it waits for its retry.
+            _flow?.OnStep();
+        }
+
+        _flow?.Update(presence.Framework, _design, unhindered);
+        List<Problem?> differences = [Problems.FindAbandoned(_since)];
+        var ofLost = ExamineLost(rules, differences);
+        var ofRepeats = ExamineRepeats(rules, differences);
+        var harm = Conclude([.. differences, _flow?.Difference]);
+        Problem = ofRepeats is { IsFinal: true }
+            ? ofRepeats
+            : harm ?? ofRepeats ?? ofLost ?? FindStartingRetry(tasks);
     }
 
     /// <summary>Judges a batch framework whose usual run is known, in what the comparison with that
@@ -254,12 +302,13 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public void UpdateWholeWork(FrameworkDesign design)
     {
         _design = design;
+        _flow = null;
         var repeats = RepeatsSince.ToLookup(Rules.OfRepeat);
         var forbidden = design.RepeatsJobs is false ? repeats[Verdict.Fail].FirstOrDefault() : null;
-        var doubtful = repeats[Verdict.Weak].FirstOrDefault(repeat => repeat.WasAgentLost)
+        var doubtful = repeats[Verdict.Unclear].FirstOrDefault(repeat => repeat.WasAgentLost)
             ?? repeats[Verdict.Fail].FirstOrDefault(repeat => repeat.FollowsReturn);
-        Problem = forbidden is null ? null : Describe(forbidden) with { IsFinal = true };
-        Weakness = doubtful is null ? null : DescribeWeakness(doubtful);
+        var harm = Conclude([doubtful is null ? null : Problems.DescribeDifference(doubtful)]);
+        Problem = forbidden is null ? harm : Problems.Describe(forbidden) with { IsFinal = true };
     }
 
     /// <summary>The worst verdict on a second run or a lost job at this moment, between two polls.
@@ -301,18 +350,35 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             .Where(launch => launch.LostAt >= since)
             .MaxBy(launch => launch.Wait?.Length);
         string[] ofLate =
-            slowest?.Wait is { } wait ? [wait.Replace(DescribeWeakness(slowest.Job)).Text] : [];
+            slowest?.Wait is { } wait
+                ? [wait.Replace(Problems.DescribeDifference(slowest.Job)).Text]
+                : [];
         return [.. ofLate, .. ofLost, .. ofTwice];
     }
 
-    /// <summary>The lost launches that need no retry, each with the weakness if none comes.
+    /// <summary>The lost launches that need no retry, each with the difference if none comes.
     /// </summary>
-    public List<(JobLaunch? Launch, Problem Weakness)> ListDoubtful() =>
-        [.. _doubtful.Take(JobsView.ListedMax).Select(job => (job.Failed, DescribeWeakness(job)))];
+    public List<(JobLaunch? Launch, Problem Difference)> ListDoubtful() =>
+    [
+        .. _doubtful.Take(JobsView.ListedMax)
+            .Select(job => (job.Failed, Problems.DescribeDifference(job))),
+    ];
 
     /// <summary>The newest jobs that have finished twice after a moment.</summary>
     public List<Job> FindTwice(Instant since) =>
         Account.AreAlike ? [] : [.. Account.Twice.Where(job => job.Finished?.EndedAt > since)];
+
+    /// <summary>Keeps the differences that the user has not answered for.</summary>
+    /// <returns>One that an answer forbids; null for none.</returns>
+    private Problem? Conclude(List<Problem?> differences)
+    {
+        var answered = differences.Select(one => one?.WithAnswer(_design))
+            .OfType<Problem>()
+            .ToLookup(one => one.IsFinal);
+        Differences = [.. answered[false]];
+
+        return answered[true].FirstOrDefault();
+    }
 
     private void Forget(Instant until)
     {
@@ -322,7 +388,10 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         _waitedFor = null;
         _lostFor = TimeSpan.Zero;
         _awaitsRepeat = false;
+        // The next failure may come before the jobs have shown that they go on.
+        var unproven = _flow is { IsOpen: true } ? _flow : null;
         Clear();
+        _flow = unproven;
     }
 
     private void CountWait(TimeSpan unhindered)
@@ -361,7 +430,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             _watchesUntil = Durations.Min(Now + _design.CalmTime, _watchLimit);
         }
 
-        if (_steadyAt is null || IsWatching)
+        if (_steadyAt is null || WatchesEnds)
         {
             _watchedUntil = simulator.Now;
         }
@@ -370,26 +439,17 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// <summary>Whether a failed task's retry runs, or is still waited for.</summary>
     private bool IsBeingRetried(ClusterTask task) =>
         Account.FindLaunch(task.Id)?.Job is { Width: 1, Finishes: 0 } job
-        && (job.IsLost ? Weakness is null && Rules.OfLost(job) != Verdict.Pass : job.Live > 0);
+        && (job.IsLost ? Differences is [] && Rules.OfLost(job) != Verdict.Pass : job.Live > 0);
 
-    private Problem? FindAbandoned(JobRules rules)
-    {
-        var killed = Account.KilledWhenBack.FirstOrDefault(
-            launch => launch.EndedAt >= _since && rules.OfKilledWhenBack(launch) == Verdict.Weak);
-        return killed is null
-            ? null
-            : new Problem(ProblemKind.WorkMissing, Name)
-                .About(presence.LabelsOf(Account.NameOf(killed.Job)));
-    }
-
-    private Problem? ExamineLost(JobRules rules)
+    private Problem? ExamineLost(JobRules rules, List<Problem?> differences)
     {
         var lost = LostSince.ToLookup(rules.OfLost);
         List<Job> owed = [.. lost[Verdict.Fail].Take(NamesMax)];
-        _doubtful = [.. lost[Verdict.Weak].Take(NamesMax)];
+        _doubtful = [.. lost[Verdict.Unclear].Take(NamesMax)];
         Owed = owed.ConvertAll(Account.NameOf);
+        OldestOwedSince = owed.Min(job => job.Failed?.LostAt);
         var isStillLost = _waitedFor is { Job: { IsLost: true } waited }
-            && waited.Failed == _waitedFor && rules.OfLost(waited) == Verdict.Weak;
+            && waited.Failed == _waitedFor && rules.OfLost(waited) == Verdict.Unclear;
         if (!isStillLost)
         {
             _waitedFor = _doubtful.FirstOrDefault()?.Failed;
@@ -404,74 +464,38 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
 
         IsQueued = oldest is not null && _lostFor < Timeout && Account.Waits.IsQueued(oldest);
-        if (_waitedFor is { Job: var job } && (rules.HasLeft || PatienceLeft <= TimeSpan.Zero))
+        var hasHadTime = _waitedFor is not null && (rules.HasLeft || PatienceLeft <= TimeSpan.Zero);
+        if (hasHadTime)
         {
-            Weakness = DescribeWeakness(job);
+            var ofApps = _doubtful.DistinctBy(Problems.AppOf).Take(AppsMax);
+            differences.AddRange(ofApps.Select(Problems.DescribeDifference));
         }
 
         if (owed is not [])
         {
-            return DescribeMissing(owed);
+            return Problems.DescribeMissing(owed);
         }
 
-        return _doubtful is [var first, ..] && Weakness is null
-            ? DescribeMissing(_doubtful) with { AtWorst = DescribeWeakness(first) }
+        return _doubtful is [var first, ..] && !hasHadTime
+            ? Problems.DescribeMissing(_doubtful) with
+            {
+                AtWorst = Problems.DescribeDifference(first),
+            }
             : null;
     }
 
-    private Problem DescribeMissing(List<Job> jobs)
-    {
-        var mayStillRun = _design.UnreachableWait is null
-            && jobs.TrueForAll(job => job.Failed?.State == TaskState.Unreachable);
-        var ofRetries = _design.RetriesJobs is null ? Guess.RetriesJobs : Guess.None;
-        var names = jobs.ConvertAll(Account.NameOf);
-        return new(ProblemKind.WorkMissing, Name)
-        {
-            Tasks = names,
-            Labels = presence.LabelsOf(names),
-            Guess = mayStillRun ? Guess.ReplacesUnreachable : ofRetries,
-        };
-    }
-
-    private Problem DescribeWeakness(Job job)
-    {
-        var isGivenUp = JobRules.MayBeGivenUp(job);
-        return new(isGivenUp ? ProblemKind.JobGivenUp : ProblemKind.WorkMissing, Name)
-        {
-            Tasks = [Account.NameOf(job)],
-            Labels = presence.LabelsOf(Account.NameOf(job)),
-            Found = isGivenUp ? job.Failures : 0,
-            Guess = isGivenUp || _design.RetriesJobs is not null ? Guess.None : Guess.RetriesJobs,
-        };
-    }
-
-    private Problem DescribeWeakness(JobRepeat repeat)
-    {
-        if (repeat.Kind != RepeatKind.Return)
-        {
-            return Describe(repeat);
-        }
-
-        return new(ProblemKind.WorkFinishedTwice, Name)
-        {
-            Tasks = [Account.NameOf(repeat.First.Job)],
-            Labels = presence.LabelsOf(Account.NameOf(repeat.First.Job)),
-            Guess = _design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
-        };
-    }
-
-    private Problem? ExamineRepeats(JobRules rules)
+    private Problem? ExamineRepeats(JobRules rules, List<Problem?> differences)
     {
         var repeats = GroupRepeats(rules);
-        if (repeats[Verdict.Weak].FirstOrDefault() is { } doubtful)
+        if (repeats[Verdict.Unclear].FirstOrDefault() is { } doubtful)
         {
-            Weakness ??= DescribeWeakness(doubtful);
+            differences.Add(Problems.DescribeDifference(doubtful));
             AwaitOnce(doubtful);
         }
 
         if (repeats[Verdict.Fail].FirstOrDefault() is { } harm)
         {
-            return Describe(harm) with { IsFinal = true };
+            return Problems.Describe(harm) with { IsFinal = true };
         }
 
         if (repeats[Verdict.Open].FirstOrDefault() is not { } running)
@@ -485,7 +509,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             _awaited.Add(second);
         }
 
-        return Describe(running) with { Kind = ProblemKind.WorkTwice };
+        return Problems.Describe(running) with { Kind = ProblemKind.WorkTwice };
     }
 
     /// <summary>What follows a second run may show that the jobs are not periodic.</summary>
@@ -502,7 +526,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         .ToLookup(repeat => rules.OfRepeat(repeat) switch
         {
             // A second run long after the recovery, as of an hourly job, is not due to the failure.
-            Verdict.Weak when repeat.At > _watchedUntil => Verdict.Pass,
+            Verdict.Unclear when repeat.At > _watchedUntil => Verdict.Pass,
             Verdict.Open when CannotEnd(repeat) => Verdict.Fail,
             var verdict => verdict,
         });
@@ -512,34 +536,12 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         repeat is { Kind: RepeatKind.Copy, IsOnNewStream: true, Second.Task: { } copy }
         && !EndsInTime(copy);
 
-    private Problem Describe(JobRepeat repeat)
-    {
-        if (repeat.Kind == RepeatKind.Rerun)
-        {
-            return new(ProblemKind.JobRepeated, Name)
-            {
-                Tasks = [Account.NameOf(repeat.First.Job)],
-                Labels = presence.LabelsOf(Account.NameOf(repeat.First.Job)),
-                Guess = _design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
-            };
-        }
-
-        var isGuessed = repeat.Kind == RepeatKind.Copy && _design.ReplacesHealthyTasks is null;
-        var isCopy = repeat.Kind == RepeatKind.Copy;
-        return new(isCopy ? ProblemKind.HealthyTaskCopied : ProblemKind.WorkTwice, Name)
-        {
-            Tasks = [repeat.First.Id, repeat.Second.Id],
-            Labels = presence.LabelsOf(repeat.First.Id, repeat.Second.Id),
-            Guess = isGuessed ? Guess.KeepsHealthyTasks : Guess.None,
-        };
-    }
-
     /// <summary>A retry that is still starting is no recovery, since it may fail, too.</summary>
     private Problem? FindStartingRetry(TaskSurvey tasks)
     {
         var account = Account;
         var retry = _design.RetriesJobs is false ? null : tasks.Jobs.Find(IsStartingRetry);
-        return retry is null ? null : WorkComparison.Changing(retry);
+        return retry is null ? null : ServiceJudge.Changing(retry);
 
         bool IsStartingRetry(ClusterTask task) => Steadiness.IsBusy(task)
             && account.FindLaunch(task.Id) is { IsRetry: true, Job: { Finishes: 0, Width: 1 } };

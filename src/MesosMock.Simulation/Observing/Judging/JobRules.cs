@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>The table that says what a lost or a repeated job means for a verdict. Where the run
-/// cannot tell a correct design from a bug, it says weak.</summary>
+/// cannot tell a correct design from a bug, it says unclear.</summary>
 /// <param name="Account">The framework's jobs.</param>
 /// <param name="Design">What the user has stated.</param>
 /// <param name="FailedAt">When the failure under test began; null without one.</param>
@@ -34,43 +34,56 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
 
     public static bool MayBeLimit(long failures) => failures > 1;
 
+    /// <summary>What the user has stated about a job, or about all jobs.</summary>
+    public AppDesign StatedOf(Job job) =>
+        Design.Of(Design.Apps.IsEmpty ? AppDesign.All : WorkLikeness.TitleOf(job.Newest.Name));
+
     /// <summary>The verdict if no retry comes.</summary>
     public Verdict OfLost(Job job)
     {
+        var stated = StatedOf(job);
         var hasGoneOn = Account.LaunchedAt > job.Failed?.LostAt;
         var mayBeRetried = Account.HasOnlyNumbers && hasGoneOn;
-        if (Design.RetriesJobs is false || (mayBeRetried && Design.RetriesJobs is null))
+        if (stated.RetriesJobs is false || (mayBeRetried && stated.RetriesJobs is null))
         {
             return Verdict.Pass;
         }
 
+        if (stated.MaxAttempts is { } attempts && !mayBeRetried)
+        {
+            return job.Failures >= attempts ? Verdict.Pass : Verdict.Fail;
+        }
+
         if (mayBeRetried || MayBeGivenUp(job))
         {
-            return Verdict.Weak;
+            return Verdict.Unclear;
         }
 
         // A job that runs every 30 s should have run again within a time limit of 2 min. One that
         // runs every hour need not.
         var hadMoreWork = job.Finished is { } last
             ? job.Newest.At - last.At < (Design.Timeout ?? Steadiness.RecoveryTimeout) * Speed
-            : Account.Followers > 0 && Design.RepeatsJobs is not true;
+            : Account.Followers > 0 && stated.RepeatsJobs is not true;
         var hasStopped = !hasGoneOn && !HasStatedHealth && (HasLeft || hadMoreWork);
-        return Design.RetriesJobs is true || hasStopped ? Verdict.Fail : Verdict.Weak;
+        return stated.RetriesJobs is true || hasStopped ? Verdict.Fail : Verdict.Unclear;
     }
 
     /// <summary>A framework that has forgotten its jobs kills them as strays, and goes on with
     /// others. A time limit or a user's cancellation looks the same.</summary>
     public Verdict OfKilledWhenBack(JobLaunch launch)
     {
+        var stated = StatedOf(launch.Job);
         var hasGoneOn = Account.LaunchedAt >= Account.SubscribedAt;
         var isLeftOut = launch.Job.Fate == JobFate.Killed && hasGoneOn;
-        return isLeftOut && Design.RetriesJobs is true ? Verdict.Weak : Verdict.Pass;
+        var mustRun = stated is { RetriesJobs: true, ReplacesHealthyTasks: not true };
+        return isLeftOut && mustRun ? Verdict.Unclear : Verdict.Pass;
     }
 
     /// <returns><see cref="Verdict.Open"/> while two runs go on, and one may yet be killed.
     /// </returns>
     public Verdict OfRepeat(JobRepeat repeat)
     {
+        var stated = StatedOf(repeat.First.Job);
         if (repeat.Kind == RepeatKind.Return)
         {
             return OfReturn(repeat);
@@ -81,11 +94,11 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             // The lost run has finished after all, but the framework may have sent the retry before
             // it read that update.
             var isNeedless = MayHaveSeenReturn(repeat) && !repeat.Second.IsKillAsked;
-            return isNeedless && Design.RepeatsJobs is false ? Verdict.Weak : Verdict.Pass;
+            return isNeedless && stated.RepeatsJobs is false ? Verdict.Unclear : Verdict.Pass;
         }
 
         var verdict = repeat.Kind == RepeatKind.Copy ? OfCopy(repeat) : OfRerun(repeat);
-        return repeat.Second.IsCertain || verdict == Verdict.Pass ? verdict : Verdict.Weak;
+        return repeat.Second.IsCertain || verdict == Verdict.Pass ? verdict : Verdict.Unclear;
     }
 
     /// <summary>What speaks for a framework one of whose jobs has finished twice.</summary>
@@ -93,9 +106,10 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
     /// <param name="watchedUntil">The end of the time that belongs to the failure.</param>
     public TwiceReason ExplainTwice(Job job, Instant watchedUntil)
     {
+        var stated = StatedOf(job);
         var runs = job.Launches.Where(one => one.Fate == JobFate.Finished).TakeLast(2).ToList();
         var repeat = Account.Repeats.LastOrDefault(one => one.First.Job == job);
-        return Design switch
+        return stated switch
         {
             { RepeatsJobs: true } => TwiceReason.RepeatsJobs,
             _ when runs.Exists(run => run.WasLost) => TwiceReason.SeemedLost,
@@ -124,6 +138,7 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
 
     private Verdict OfReturn(JobRepeat repeat)
     {
+        var stated = StatedOf(repeat.First.Job);
         var (_, first, second, bothSince) = repeat;
         if (Runs(first) && Runs(second))
         {
@@ -134,8 +149,8 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             && Account.SubscribedAt <= bothSince;
 
         // The next run of a periodic job looks like a retry.
-        var isPeriodic = Design.RepeatsJobs
-            ?? (WasUsual(RepeatKind.Rerun) || Design.RetriesJobs is false);
+        var isPeriodic = stated.RepeatsJobs
+            ?? (WasUsual(RepeatKind.Rerun) || stated.RetriesJobs is false);
         if (!isIgnored || isPeriodic)
         {
             return Verdict.Pass;
@@ -148,20 +163,21 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
             return Verdict.Pass;
         }
 
-        var isMistake = hadTime || Design.RepeatsJobs is false;
-        return isMistake && second.IsCertain ? Verdict.Fail : Verdict.Weak;
+        var isMistake = hadTime || stated.RepeatsJobs is false;
+        return isMistake && second.IsCertain ? Verdict.Fail : Verdict.Unclear;
     }
 
     private Verdict OfCopy(JobRepeat repeat)
     {
+        var stated = StatedOf(repeat.First.Job);
         var (_, first, second, _) = repeat;
         var areKept = IsKept(first) && IsKept(second);
-        if (areKept && HaveBothFinished(repeat) && Design.RepeatsJobs is false)
+        if (areKept && HaveBothFinished(repeat) && stated.RepeatsJobs is false)
         {
             return Verdict.Fail;
         }
 
-        if (Design.ReplacesHealthyTasks is true || IsUsual(repeat))
+        if (stated.ReplacesHealthyTasks is true || IsUsual(repeat))
         {
             return Verdict.Pass;
         }
@@ -174,7 +190,7 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
         // A speculative copy is made of a slow run, and the slower of the two is killed.
         var hasWinner = IsKilledAfter(first, second) || IsKilledAfter(second, first);
         var mayBeSpeculative = repeat.IsOnNewStream ? hasWinner : !areKept || repeat.IsOfSlowRun;
-        return mayBeSpeculative || second.WasLost ? Verdict.Weak : Verdict.Fail;
+        return mayBeSpeculative || second.WasLost ? Verdict.Unclear : Verdict.Fail;
 
         static bool IsKilledAfter(JobLaunch loser, JobLaunch winner) => loser.IsKillAsked
             && winner.Fate == JobFate.Finished
@@ -183,9 +199,10 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
 
     private Verdict OfRerun(JobRepeat repeat)
     {
-        var isAllowed = Design.RepeatsJobs
-            ?? (Design.ReplacesHealthyTasks is true || IsUsual(repeat));
-        var isGangRestart = Design.GangSize > 1 && Account.FailedTasks > 0;
+        var stated = StatedOf(repeat.First.Job);
+        var isAllowed = stated.RepeatsJobs
+            ?? (stated.ReplacesHealthyTasks is true || IsUsual(repeat));
+        var isGangRestart = stated.GangSize > 1 && Account.FailedTasks > 0;
         if (isAllowed || isGangRestart || repeat.First.IsKillAsked)
         {
             return Verdict.Pass;
@@ -194,10 +211,10 @@ internal sealed record JobRules(JobAccount Account, FrameworkDesign Design, Inst
         // A stage is computed again if its result was on the agent.
         if (repeat.WasAgentLost)
         {
-            return Verdict.Weak;
+            return Verdict.Unclear;
         }
 
-        return Design.RepeatsJobs is false || IsOfQueue(repeat) ? Verdict.Fail : Verdict.Weak;
+        return stated.RepeatsJobs is false || IsOfQueue(repeat) ? Verdict.Fail : Verdict.Unclear;
     }
 
     /// <summary>Whether the framework also copies or repeats jobs when nothing has

@@ -8,6 +8,9 @@ internal static class JobsText
 {
     public const string Advice = "unless they are copies, give each job its own name or command";
 
+    public const string MayBeRetried =
+        "unless a later job is its retry; give each job its own name or command";
+
     private const int NamesMax = 3;
 
     /// <summary>Such as <c>jobs: 41 finished, 3 retried, 1 lost</c>, without what is 0.</summary>
@@ -79,11 +82,19 @@ internal static class JobsText
         _ => $"jobs finished twice, the last of them: {string.Join(", ", names)}",
     };
 
-    /// <summary>Such as <c>job-1 ran again after 46 s, behind 10 other jobs</c>.</summary>
+    /// <summary>Such as <c>job-1 ran again after 46 s, behind 10 other jobs</c>. The problem's
+    /// state is TASK_STAGING for a retry, and else that of the lost task at its return.</summary>
     public static string OfLateRetry(Problem retry)
     {
         var time = SpanText.Rough(TimeSpan.FromSeconds(retry.Found));
-        var text = $"{retry.ListTasks(NamesMax)} ran again after {time}";
+        var job = retry.ListTasks(NamesMax);
+        if (retry.State != TaskState.Staging)
+        {
+            var truth = retry.State == TaskState.Finished ? "had finished" : "was still running";
+            return $"{job} seemed lost for {time}, but {truth}";
+        }
+
+        var text = $"{job} ran again after {time}";
         var ahead = (int)retry.Expected;
         return ahead > 0 ? $"{text}, behind {Counts.Of(ahead, "other job")}" : text;
     }

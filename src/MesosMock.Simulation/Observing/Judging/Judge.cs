@@ -18,28 +18,13 @@ internal sealed class Judge
     private readonly Responsiveness _answers;
     private readonly HealthRecorder _recorder;
     private readonly CallRate _calls = new();
-    private ExpectedWork? _workload;
     private Problem? _workProblem;
     private TaskSurvey _tasks;
-    private HealthyTasks _healthy;
-    private KeptWeakness _kept = new();
 
-    // Replaces _healthy if the action that is about to run has an effect. After an idle heal, a
-    // kill must still count as the answer to the stream that broke just before.
-    private HealthyTasks? _healthyForAction;
+    // The services when the framework was last steady.
+    private List<ClusterTask> _steadyServices = [];
 
-    // What the baseline's count of services rests on. If that changes, as with "expect set
-    // kind=queue" or when a supposed service finishes, the services are counted again.
-    private (FrameworkDesign Design, DurationDistribution? RunTime) _countedBy;
-    private ServiceBasis _countedOn;
     private TimeSpan _changedAt;
-
-    // How often an upgrade may still restart the time limit. Endless upgrades must get a verdict.
-    private int _upgradeStepsLeft;
-    private Instant _actionAt;
-
-    // A number of services that the framework may want to reach again.
-    private int _earlierReplicas;
 
     // The framework's live jobs when its stream ended.
     private List<ClusterTask> _liveJobs = [];
@@ -51,7 +36,6 @@ internal sealed class Judge
         _presence = new(framework, simulator);
         _presence.Poll(mayChangeId: false);
         _kinds = new(_presence, simulator);
-        _healthy = new(simulator);
         _health = new(simulator);
         _excuses = new(_presence, simulator);
         _answers = new(_presence, simulator);
@@ -73,8 +57,6 @@ internal sealed class Judge
 
     public JobJudge Jobs { get; }
 
-    public ProblemClocks Clocks { get; private set; } = new();
-
     /// <summary>The present on the time scale of <see cref="History"/>.</summary>
     public TimeSpan Now => _recorder.Now;
 
@@ -83,7 +65,7 @@ internal sealed class Judge
 
     /// <summary>The steady workload that the framework is compared with; null until it is
     /// learned.</summary>
-    public WorkComparison? Steady => _workload?.Baseline;
+    public ExpectedWork? Steady { get; private set; }
 
     /// <summary>The user's <c>[framework]</c> settings, which describe the framework's
     /// design.</summary>
@@ -96,7 +78,8 @@ internal sealed class Judge
     /// need not learn it by watching.</summary>
     public bool IsWorkStated => HasStatedHealth || Design.Replicas is not null || IsQueue;
 
-    /// <inheritdoc cref="ExpectedWork.TakesCensus"/>
+    /// <summary>Whether the judge compares which work the tasks do, and not only how many run.
+    /// </summary>
     public bool TakesCensus { get; set; } = true;
 
     /// <summary>Whether the framework has lost a task or its stream since it was last
@@ -109,25 +92,23 @@ internal sealed class Judge
     /// <summary>What is wrong right now. Unlike <see cref="Problem"/>, it leaves out a healthy task
     /// that was killed and runs again.</summary>
     public Problem? PresentProblem =>
-        Problem is { IsOfHealthyTask: true } && Jobs.Harm is null ? _workProblem : Problem;
+        Problem is { IsFinal: true } && Problem == Steady?.Services.Harm ? _workProblem : Problem;
 
     /// <summary>The tasks that failed their health checks at the last poll; null for none.
     /// </summary>
     public Problem? Unhealthy => HasEnded ? null : _tasks.DescribeUnhealthy();
 
-    /// <summary>What looks wrong, but may be the framework's design; null for nothing. It rules out
-    /// a pass while it lasts, and never fails the framework. The user's own condition decides in
-    /// its place.</summary>
-    public Problem? Suspicion =>
-        HasStatedHealth || HasEnded || Steady is null ? null : Unhealthy ?? Steady.Suspicion;
+    /// <inheritdoc cref="Judgement.Differences"/>
+    public IReadOnlyList<Problem> Differences =>
+        Verdicts.Merge([.. Jobs.Differences, .. Steady?.Services.Differences ?? []]);
 
-    /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness =>
-        Jobs.Weakness ?? _kept.Find(HasStatedHealth ? null : Steady) ?? Clocks.UnkilledCopy;
+    /// <summary>The time until a problem that may be a design makes the verdict unclear.</summary>
+    public TimeSpan PatienceLeft => Steady?.Services.PatienceLeft ?? Jobs.PatienceLeft;
 
-    /// <summary>The time until a problem that is weak at worst gets that verdict.</summary>
-    public TimeSpan PatienceLeft =>
-        (Steady?.Fewer.PossibleDaemon is null ? null : Steady.Fewer.TimeLeft) ?? Jobs.PatienceLeft;
+    /// <summary>When the oldest of the present problems began, on the scale of <see cref="Now"/>;
+    /// null without one.</summary>
+    public TimeSpan? OldestSince =>
+        Now - ((_simulator.Now - FindBeginnings().Min()) / _simulator.Clock.Speed);
 
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
@@ -168,34 +149,28 @@ internal sealed class Judge
 
     private bool MayGiveUp => !ExpectsWholeJob && Expectation.MayFinish;
 
+    private ServiceAccount Account => _simulator.Observers.ServicesOf(Framework);
+
     private string Name => Framework.Info.Name;
 
-    private IEnumerable<ClusterTask> Lost =>
-        Steady?.Lost ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
+    private IEnumerable<ClusterTask> Lost => Steady?.FindLost(_excuses.SteadyAt, IsService)
+        ?? Framework.UnreachableTasks.Concat(Framework.CompletedTasks);
 
     private bool HasNoWork => Steady is { Replicas: 0 } && !Undone.Any();
 
     private IEnumerable<string> Undone => Jobs.Owed.Union(_liveJobs.Select(job => job.Info.Name));
 
-    /// <summary>Sets what the judge expects in a new test, and forgets earlier harm to healthy
-    /// tasks.</summary>
+    /// <summary>Sets what the judge expects in a new test, which is not to blame for anything so
+    /// far.</summary>
     public void Expect(JudgeSettings expected, bool learnsAnew)
     {
         Expected = expected;
-        _kept = new();
-        Clocks.ForgetEnded();
         UpdateExpectation();
         Jobs.BeginTest(ExpectsWholeJob);
-        if (learnsAnew)
-        {
-            _workload = null;
-        }
-
-        if (learnsAnew || Problem is { IsOfHealthyTask: true })
-        {
-            _healthy.AllowReplacing();
-            _workload?.ForgetCopies();
-        }
+        Jobs.FollowsFlow = !expected.HasRunUndisturbed;
+        Steady = Steady is { } steady && !learnsAnew
+            ? CreateWorkload(steady.Baseline.From(_simulator.Now))
+            : null;
     }
 
     /// <summary>After an action, restarts the period for which the framework must stay healthy.
@@ -209,27 +184,8 @@ internal sealed class Judge
         _changedAt = Now;
         Evidence.OnAction();
         _answers.OnStep();
-        _healthy = _healthyForAction ?? _healthy;
-        _healthy.OnAction();
         _excuses.OnAction();
         Jobs.OnAction(isFailure: !givesWork, isNewTest: !Expected.IsOneTest);
-        _actionAt = _simulator.Now;
-        _upgradeStepsLeft = (Steady?.Replicas ?? 0) + 1;
-        if (!Expected.IsOneTest)
-        {
-            _kept = new();
-        }
-
-        // Amid a recovery the earlier stories go on, and need their record.
-        if (!Expected.IsOneTest && Problem is null or { Kind: ProblemKind.RecentChange })
-        {
-            Clocks.ForgetEnded();
-        }
-
-        if (givesWork && Problem is not { IsOfHealthyTask: true })
-        {
-            _healthy.AllowReplacing();
-        }
     }
 
     /// <inheritdoc cref="PollSource.Skip"/>
@@ -245,7 +201,7 @@ internal sealed class Judge
     }
 
     /// <summary>Takes the framework's workload at the last poll as its baseline.</summary>
-    public WorkComparison LearnBaseline()
+    public ExpectedWork LearnBaseline()
     {
         _calls.Usual = _calls.Current;
         _recorder.AssumeCalm(UnchangedFor);
@@ -255,11 +211,9 @@ internal sealed class Judge
     /// <summary>Takes the framework's present workload as its baseline at once, without waiting for
     /// it to stay unchanged.</summary>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
-    /// <param name="earlierReplicas">A number of replicas that the framework may want to reach
-    /// again.</param>
-    /// <param name="earlier">The baseline of the judge that this one replaces; null for none.
+    /// <param name="earlier">The workload of the judge that this one replaces; null for none.
     /// </param>
-    public void AssumeBaseline(bool learnsWork, int earlierReplicas, WorkComparison? earlier = null)
+    public void AssumeBaseline(bool learnsWork, ExpectedWork? earlier = null)
     {
         if (Design.Replicas is null)
         {
@@ -268,33 +222,11 @@ internal sealed class Judge
 
         UpdateJobs(Refresh(HostFacts.Unknown), HostFacts.Unknown);
         _answers.Learn();
-        _healthy.Poll(_presence, _tasks, baseline: null);
-        _kept = new();
-        var before = Steady;
-        var steady = before is not null && _simulator.Observers.Failures.IsFollowing
-            ? SetBaselineAmidStory(learnsWork)
-            : SetBaseline(learnsWork);
+        earlier ??= Steady;
+        var steady = SetBaseline(learnsWork);
 
-        earlier ??= before;
-        if (earlier is not null && !steady.IsStated)
-        {
-            steady.DiscountKeptCopies(earlier);
-        }
-
-        _earlierReplicas = earlierReplicas;
-
-        // A recent launch that has answered a failure is no sign of scaling up. Nor is the young
-        // age that a framework has at a new master.
-        var isComplete = earlier is { MayGrow: false, HasNewApp: false }
-            && (steady.Replicas <= earlier.Replicas || earlier.HasChangedAtFailure);
+        steady.AssumeStart(earlier, _tasks, IsWorkStated);
         var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
-        if (!IsWorkStated)
-        {
-            steady.MayGrow = steady.Replicas == 0
-                || steady.Replicas < earlierReplicas
-                || (!isComplete && (realAge < Steadiness.LearningTime || MayBeStarting()));
-        }
-
         _calls.EstimateUsual(Framework.Metrics.AllCalls, realAge, steady.Replicas);
         Problem = FindRecentChange(Design.CalmTime);
         Doubt = null;
@@ -350,7 +282,6 @@ internal sealed class Judge
             Jobs.Account.Waits.OnHindered();
         }
 
-        FollowProblems(isPresent: absence is null, host);
         if (absence is null)
         {
             NoteUndone();
@@ -361,7 +292,8 @@ internal sealed class Judge
             _excuses.ProblemBefore = null;
             OnSteady();
             var hasOnlyJobs = (HasJobs || IsQueue) && Steady is { Replicas: 0 };
-            Evidence.Collect(_workload, _tasks, hasOnlyJobs, Clocks.HasUntestedCopy);
+            var ofServices = Steady?.FindUnverified(HasStatedHealth, TakesCensus) ?? [];
+            Evidence.Collect([.. ofServices, .. Jobs.Unverified], _tasks, hasOnlyJobs);
         }
 
         _recorder.Write(this);
@@ -377,28 +309,6 @@ internal sealed class Judge
         var stated = Expected.Design is { } own ? options.Changes.ApplyTo(own) : options.Design;
         var services = Steady?.Replicas ?? _tasks.Services.Count;
         _kinds.Update(Expected, Expected.IsBystander ? new() : stated, services);
-        _healthy.Design = Design;
-    }
-
-    /// <summary>Counts the services of the baseline again if the user has changed what they are, or
-    /// some have turned out to be jobs. What was lost since the baseline stays lost.</summary>
-    private void FollowExpectation()
-    {
-        var statements = (Design.WithTimeout(null), _simulator.Options.Changes.RunTime);
-        var isRestated = statements != _countedBy;
-        var hasNewJobs = _kinds.Basis != _countedOn && Steady is { HasJobs: true };
-        _countedBy = statements;
-        _countedOn = _kinds.Basis;
-        if (_workload is not { } workload || !(isRestated || hasNewJobs))
-        {
-            return;
-        }
-
-        _kinds.FollowStatement();
-        _tasks = new TaskSurvey(Framework, _simulator, IsService);
-        workload.Baseline.Recount(_tasks, Design.Replicas);
-        _workload = workload.Restate(Design, HasStatedHealth ? _health : null);
-        _healthy.ForgetJobs(IsService);
     }
 
     private void RestartCalmTime()
@@ -407,16 +317,10 @@ internal sealed class Judge
         _health.OnChange();
     }
 
-    /// <summary>Whether more services may follow, or wait for an offer.</summary>
-    private bool MayBeStarting() => _tasks.Services is not [var task, ..]
-        || _tasks.HasRecentLaunch()
-        || new Obstacles(Framework, _simulator).FindLackOfOffers([task]) is not null;
-
     /// <summary>Updates what is known of the framework's stream, tasks and calls.</summary>
     /// <returns>Why the framework is absent; null if it is present.</returns>
     private Problem? Refresh(HostFacts host)
     {
-        _healthyForAction = null;
         var hasFailureStepped = _recorder.BeginPoll();
         var streamBefore = _presence.Stream;
         var runningBefore = _tasks.RunningFingerprint;
@@ -487,12 +391,17 @@ internal sealed class Judge
         }
 
         // A task that has finished may show that the framework runs jobs.
+        var before = _tasks;
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         _kinds.Observe(_tasks, isLearning: Steady is null);
         UpdateExpectation();
 
         // The baseline may now count fewer services, and that number is part of the expectation.
-        FollowExpectation();
+        if (Steady?.FollowKinds(_kinds, before, IsService) is { } recounted)
+        {
+            _tasks = recounted;
+        }
+
         UpdateExpectation();
     }
 
@@ -504,29 +413,17 @@ internal sealed class Judge
         var hasLeft = Expectation.MayFinish && absence
             is { Kind: ProblemKind.Left }
             or { Kind: ProblemKind.ProcessEnded, Found: 0 };
-        if (_workload is not { } workload)
+        if (Steady is not { } workload)
         {
             var hasWorked = Expectation is { IsKindKnown: true, Seen.HasFinishedJob: true };
             return hasLeft && hasWorked && !Undone.Any() ? null : absence ?? ExamineStart();
         }
 
-        workload.TakesCensus = TakesCensus;
-        workload.Baseline.ForbidsMore = Expected.CountsServices;
-        workload.Baseline.IsProven = Expected.HasRunUndisturbed;
-        workload.Baseline.ReplacesUnreachable = Design.UnreachableWait is not null;
-        FollowUpgrades(workload.Baseline);
         var shouldRunWork = absence is null && (!IsIdle || HasStatedHealth);
-        var workProblem = shouldRunWork ? workload.Examine(Framework, _tasks, Jobs.Problem) : null;
+        var workProblem = shouldRunWork ? ExamineWork(workload) : null;
+        var harm = workload.Services.Harm;
         _workProblem = workProblem;
-        FollowNumbers(workload.Baseline);
-        var harm = TrackHarm(workload.Baseline, workProblem);
-        if (harm is { IsFinal: false })
-        {
-            _kept.OnNeedlessKill(harm);
-            harm = null;
-        }
-
-        var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Baseline.Replicas == 0;
+        var hasOnlyJobs = (HasJobs || !IsIdle) && workload.Replicas == 0;
         if (hasOnlyJobs && hasLeft && absence is not null)
         {
             // A framework that has only jobs may leave or exit when they are done.
@@ -548,91 +445,35 @@ internal sealed class Judge
             return problem;
         }
 
-        if (workload.Baseline.MayGrow && workload.Baseline.Replicas >= _earlierReplicas
-            && UnchangedFor >= Steadiness.LearningTime && !MayBeStarting())
-        {
-            workload.Baseline.MayGrow = false;
-        }
-
-        // The further tasks of an app may yet turn out to be jobs, whose ends a test must await.
-        if (workload.Baseline.Growth is null)
-        {
-            Jobs.OnHealthy(_tasks);
-        }
+        Jobs.OnHealthy(_tasks);
 
         // A recovery may have a burst of calls, so a flood counts only after the calm time.
         var wasFlooding = Problem is { Kind: ProblemKind.CallFlood };
-        var silence = FindSilence();
+        var silence = _answers.FindProblem(_recorder.IsInFailure, Account.FailedAt);
         return _answers.FindLateAcknowledgement()
             ?? (wasFlooding ? _calls.FindFlood(Name) : null)
-            ?? (silence is { Kind: ProblemKind.Unanswered } ? silence : null)
+            ?? (silence is { Damage: Damage.Dead } ? silence : null)
             ?? FindRecentChange(Design.CalmTime)
             ?? silence
             ?? _calls.FindFlood(Name);
     }
 
-    private void FollowNumbers(WorkComparison baseline)
+    private Problem? ExamineWork(ExpectedWork workload)
     {
-        var passed = Doubt is { IsOfRatio: true } ? _recorder.Ran : _recorder.Unhindered;
-        var isTimed = !_simulator.Observers.TimeLimits.AreOff;
-        baseline.PassTime(isTimed ? passed : TimeSpan.Zero, Limits.TimeForPass(Design));
-        baseline.NoteChange(isAmidFailure: _recorder.IsInFailure || HasResubscribed
-            || _simulator.Observers.Failures.IsFollowing);
-        _kept.Follow(baseline);
-    }
-
-    /// <summary>An upgrade kills healthy tasks on purpose, and takes time for each of them.
-    /// </summary>
-    private void FollowUpgrades(WorkComparison baseline)
-    {
-        var upgrades = baseline.Upgrades;
-        var killsBefore = upgrades.Kills;
-        upgrades.Update(_tasks, TakesCensus);
-        if (upgrades.Kills > killsBefore && _upgradeStepsLeft > 0)
+        var ofHealth = HasStatedHealth ? _health.FindProblem(Name) : null;
+        if (ofHealth is not null && Problem is not { IsOfStatedHealth: true })
         {
-            _upgradeStepsLeft--;
+            Account.UnhealthyAt = _simulator.Now;
+        }
+
+        var passed = Doubt is { IsOfRatio: true } ? _recorder.Ran : _recorder.Unhindered;
+        workload.Update(this, _tasks, passed, _recorder.IsInFailure || HasResubscribed);
+        if (workload.Services.RestartsLimit)
+        {
             _recorder.RestartLimit();
         }
 
-        // Only an upgrade from before the failure excuses kills. A restarted scheduler that
-        // relaunches all tasks with its new port in their commands looks like an upgrade, too.
-        var isUpgrading = baseline.IsUpgrading && upgrades.HadBegunBy(_actionAt);
-        if (isUpgrading && Design.ReplacesHealthyTasks is not false)
-        {
-            _healthy.AllowReplacing();
-        }
-    }
-
-    /// <summary>A framework that hangs keeps its tasks, so during a failure it must also answer its
-    /// offers. Between failures, the judge learns whether it holds them by design.</summary>
-    private Problem? FindSilence()
-    {
-        if (_recorder.IsInFailure)
-        {
-            return _answers.FindProblem();
-        }
-
-        _answers.Learn();
-        return null;
-    }
-
-    /// <summary>Detects that the framework has killed or relaunched healthy tasks that no failure
-    /// affected.</summary>
-    private Problem? TrackHarm(WorkComparison baseline, Problem? workProblem)
-    {
-        if (Expected.MayReplaceTasks)
-        {
-            return null;
-        }
-
-        var harm = _healthy.Poll(_presence, _tasks, baseline);
-        if (harm is not { Guess: not Guess.None } || !HasStatedHealth)
-        {
-            return harm;
-        }
-
-        Evidence.ToleratedKills = harm.Tasks;
-        return _healthy.HasHurtStatedHealth(Framework, workProblem) ? harm : null;
+        return workload.FindProblem(_tasks, ofHealth, Jobs.Problem);
     }
 
     /// <summary>Why the framework's steady workload cannot be learned yet; null if it
@@ -656,7 +497,7 @@ internal sealed class Judge
 
         if (_tasks.Busy is { } busy)
         {
-            return WorkComparison.Changing(busy);
+            return ServiceJudge.Changing(busy);
         }
 
         return _answers.FindLateAcknowledgement() ?? FindRecentChange(learning.FindTime());
@@ -708,85 +549,42 @@ internal sealed class Judge
 
     private Doubt? FindDoubt(Problem problem, HostFacts host)
     {
-        var tasks = _healthy.Tasks.Union(Lost);
+        var tasks = _steadyServices.Union(Lost);
         var agents = tasks.Select(task => task.Agent).Concat(Jobs.AgentsOfLost);
-        var doubt = _excuses.Find(problem, host, _tasks, tasks, Steady?.Known)
+        var doubt = _excuses.Find(problem, host, _tasks, tasks, Steady?.Baseline.Known)
             ?? _excuses.FindWait(problem, Design, agents);
         var mayBeDone = problem.Kind == ProblemKind.NotSubscribed && HasJobs && HasNoWork
             && !IsWorkStated && !Design.SpeaksOfJobs();
         return doubt is null && mayBeDone ? new Doubt(DoubtKind.MayBeDone, Name) : doubt;
     }
 
-    private void FollowProblems(bool isPresent, HostFacts host)
+    private Instant?[] FindBeginnings() =>
+    [
+        Steady?.Services.OldestSince,
+        Jobs.OldestOwedSince,
+        _workProblem is { IsOfStatedHealth: true } && Lack > 0
+            ? Lost.Where(task => !task.IsReplaced).Min(task => task.OverAt)
+            : null,
+    ];
+
+    private ExpectedWork SetBaseline(bool learnsWork)
     {
-        var copies = _workload?.ListCopies(_tasks).FindAll(tasks => tasks.Length > 1) ?? [];
-        var canKill = copies is not [] && isPresent && !_simulator.Observers.TimeLimits.AreOff
-            && FindDoubt(new(ProblemKind.WorkTwice, Name), host) is null;
-        Clocks.FollowCopies(copies, Now, _recorder.Ran, canKill);
-
-        // The further tasks of a framework that keeps its copies are no sign of its start.
-        Steady?.MayGrow &= Clocks.UnkilledCopy is null;
-        if (isPresent)
-        {
-            Clocks.FollowMissing(FindMissing(), Now);
-            Clocks.FollowSurplus(_workProblem is { Kind: ProblemKind.TooManyTasks }, Now);
-        }
-    }
-
-    /// <summary>The ended tasks for whose replacements the time limit runs.</summary>
-    private IEnumerable<ClusterTask> FindMissing()
-    {
-        if (_workProblem is not { Damage: Damage.Lost })
-        {
-            return [];
-        }
-
-        Problem?[] problems = [_workProblem, Jobs.Problem];
-        var names = problems.SelectMany(one => one is { AtWorst: null } ? one.Tasks : [])
-            .ToHashSet();
-        var named = Framework.Succession.Ended
-            .Where(task => names.Contains(task.Id.Value) || names.Contains(task.Info.Name));
-        var lacksService = Lack > 0 || Steady?.HasOtherTasks(_tasks) is true;
-        var services = lacksService ? Framework.Succession.Open.Where(IsService) : [];
-        return named.Union(services).Where(task => task.OverAt >= _excuses.SteadyAt);
-    }
-
-    private WorkComparison SetBaseline(bool learnsWork)
-    {
-        Clocks = new();
-
-        // Before the first action, nothing has given the framework a reason to kill a task.
-        if (_simulator.Observers.Failures.IsEmpty
-            && Framework.CompletedTasks.Any(task => task.IsKillAsked))
-        {
-            _healthy.KillsByDesign = true;
-        }
-
-        var baseline = new WorkComparison(_presence, _simulator, _tasks, IsService, learnsWork);
-        baseline.Replicas = Design.Replicas ?? baseline.Replicas;
-        baseline.IsStated = Design.Replicas is not null;
-        var health = HasStatedHealth ? _health : null;
-        _workload = new ExpectedWork(baseline, Design, health, IsService, _simulator.Now);
+        var workload = CreateWorkload(
+            ServiceBaseline.Take(Framework, _tasks.Services, IsService, learnsWork, _simulator));
+        Steady = workload;
         UpdateExpectation();
         OnSteady();
-        return baseline;
+
+        return workload;
     }
 
-    private WorkComparison SetBaselineAmidStory(bool learnsWork)
-    {
-        var ofStory = _healthy;
-        _healthy = new(_simulator) { KillsByDesign = ofStory.KillsByDesign };
-        var baseline = SetBaseline(learnsWork);
-        _healthyForAction = _healthy;
-        _healthy = ofStory;
-        return baseline;
-    }
+    private ExpectedWork CreateWorkload(ServiceBaseline baseline) =>
+        new(baseline, _presence, _simulator) { Services = { StatedReplicas = Design.Replicas } };
 
     private void OnSteady()
     {
         _excuses.OnSteady();
-        _healthy.OnSteady(_tasks, _presence);
-        _workload?.OnSteady(_simulator.Now);
+        _steadyServices = _tasks.Services;
         Jobs.OnSteady();
     }
 

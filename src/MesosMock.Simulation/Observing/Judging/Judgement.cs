@@ -17,14 +17,30 @@ internal sealed record Judgement(Verdict Verdict, Problem? Problem = null, Doubt
     /// </summary>
     public TimeSpan? TimeLeft { get; init; }
 
-    /// <summary>What makes a recovery weak, since it may be meant, such as a lost job; null for
-    /// nothing.</summary>
-    public Problem? Weakness { get; init; }
+    /// <summary>How the framework differs from before the failure, although it has nothing left to
+    /// mend. The worst comes first. Each makes the verdict unclear, unless it is only slow.
+    /// </summary>
+    public IReadOnlyList<Problem> Differences { get; init; } = [];
+
+    /// <summary>The worst of <see cref="Differences"/>; null for none.</summary>
+    public Problem? Difference => Differences is [var worst, ..] ? worst : null;
+
+    /// <summary>Whether the verdict is unclear since a difference may be a bug or a design.
+    /// </summary>
+    public bool IsAsked => Verdict == Verdict.Unclear && Doubt is null && Problem is null
+        && Difference is { IsOnlySlow: false };
 
     /// <summary>What the user can answer to decide an unclear verdict; null for nothing.</summary>
-    public Question? Question => Verdict == Verdict.Unclear ? Weakness?.Question : null;
+    public Question? Question => IsAsked ? Difference?.Question : null;
 
-    public bool HasRecovered => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
+    /// <summary>Whether the framework is steady again, perhaps with differences.</summary>
+    public bool HasRecovered => IsSuccess || IsAsked;
+
+    /// <summary>Whether the framework has recovered, and no test fails for that.</summary>
+    public bool IsSuccess => Verdict is Verdict.Pass or Verdict.Weak && Problem is null;
+
+    /// <summary>Whether the framework has done something that a test should repeat.</summary>
+    public bool IsRemarkable => Verdict is Verdict.Fail or Verdict.Weak || IsAsked;
 }
 
 /// <summary>The outcome of a story, a step, a scenario or a check. <see cref="Verdicts"/> says
@@ -40,8 +56,8 @@ internal enum Verdict
     Weak,
     Fail,
 
-    /// <summary>The verdict is inconclusive, and the framework is not to blame. Scenario reports
-    /// call it broken.</summary>
+    /// <summary>The framework is not to blame, or has done what may be a bug or its design.
+    /// </summary>
     Unclear,
     NotApplicable,
 }
@@ -83,7 +99,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// secrets.</summary>
     public IReadOnlyList<string> Output { get; init; } = [];
 
-    /// <summary>The weakness that the problem becomes if it lasts; null if it then fails the
+    /// <summary>The difference that the problem becomes if it lasts; null if it then fails the
     /// framework.</summary>
     public Problem? AtWorst { get; init; }
 
@@ -94,9 +110,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// </summary>
     public bool BeginsWithOwner { get; init; }
 
-    /// <summary>How many services the whole framework runs at least if an app's new number is
-    /// intended; 0 for other problems.</summary>
-    public int Least { get; init; }
+    /// <summary>The app that the problem is about; empty if it is about no single one.</summary>
+    public string App { get; init; } = "";
 
     /// <summary>How many tasks are missing, if that is the problem.</summary>
     public int Lack => Tasks is [] ? (int)(Expected - Found) : Tasks.Count;
@@ -111,12 +126,16 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>Whether the problem is that the framework runs other tasks than when it was
     /// steady.</summary>
     public bool IsOfWorkload => Kind is ProblemKind.WorkMissing or ProblemKind.WorkTwice
-        or ProblemKind.TooManyTasks or ProblemKind.OtherTasks;
+        or ProblemKind.TooManyTasks or ProblemKind.AppGrown;
 
     /// <summary>Whether an app has another number of tasks, perhaps by design.</summary>
     public bool IsOfNumber =>
-        Kind is ProblemKind.AppGrown or ProblemKind.FewerAfterKills
-            or ProblemKind.FewerAfterUpgrade or ProblemKind.DaemonLostAgent;
+        Kind is ProblemKind.AppGrown or ProblemKind.FewerAfterKills or ProblemKind.FewerAfterUpgrade
+            or ProblemKind.DaemonLostAgent;
+
+    /// <summary>Whether the framework has mended the problem, but too late for a pass.</summary>
+    public bool IsOnlySlow =>
+        Kind is ProblemKind.CopyLasted or ProblemKind.JobRetriedLate or ProblemKind.ReplacedLate;
 
     /// <summary>Whether the right number of tasks is running, and the framework only needs a little
     /// more time to count as steady.</summary>
@@ -131,7 +150,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// no failure affected.</summary>
     public bool IsOfHealthyTask => Kind
         is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied
-        or ProblemKind.UpgradeBegun;
+        or ProblemKind.VersionChanged;
 
     /// <summary>Whether the framework has left, or its process has ended.</summary>
     public bool IsExit => Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
@@ -154,31 +173,29 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
             or ProblemKind.JobRepeated or ProblemKind.AppGrown or ProblemKind.CopyLasted
             or ProblemKind.CopyNotKilled => Damage.Twice,
 
+        ProblemKind.OffersUnanswered => Damage.Dead,
+        ProblemKind.JobAbandoned or ProblemKind.JobsStopped or ProblemKind.FewerJobs
+            or ProblemKind.WaitedForReturn or ProblemKind.ReplacedLate
+            or ProblemKind.DaemonLostAgent or ProblemKind.FewerAfterKills
+            or ProblemKind.FewerAfterUpgrade => Damage.Lost,
+
         // An unmet statement names tasks only if they are known to do the same work.
         ProblemKind.Unhealthy or ProblemKind.ProbeFailed when Tasks is not [] => Damage.Twice,
-        ProblemKind.Unhealthy or ProblemKind.ProbeFailed or ProblemKind.OtherTasks => Damage.Lost,
+        ProblemKind.Unhealthy or ProblemKind.ProbeFailed => Damage.Lost,
         _ => Damage.Wrong,
-    };
-
-    /// <summary>The key of <c>[framework]</c> that turns this weakness into a pass or a failure;
-    /// null for none.</summary>
-    public string? DecidingKey => Guess switch
-    {
-        Guess.SameTasks when Kind == ProblemKind.ReplacementUncertain || IsOfNumber =>
-            FrameworkDesign.HealthyKey,
-        _ when Kind is ProblemKind.CopyLasted or ProblemKind.JobRetriedLate =>
-            FrameworkDesign.TimeoutKey,
-        Guess.RetriesJobs => FrameworkDesign.RetriesJobsKey,
-        Guess.RunsJobsOnce => FrameworkDesign.RepeatsJobsKey,
-        Guess.KeepsHealthyTasks => FrameworkDesign.ReplacesHealthyTasksKey,
-        Guess.SameTasks => FrameworkDesign.ReplicasKey,
-        Guess.MayKeepTasks => FrameworkDesign.HealthyKey,
-        _ => null,
     };
 
     public string Text => JudgementText.Of(this);
 
-    public Problem AsWeakAtWorst() => this with { AtWorst = this };
+    /// <summary>The difference after the user's answer to its question.</summary>
+    /// <returns>Null if the answer allows it, and a final problem if the answer forbids it.
+    /// </returns>
+    public Problem? WithAnswer(FrameworkDesign design) => Question?.FindAnswer(design) switch
+    {
+        true => null,
+        false => this with { IsFinal = true, Question = null },
+        null => this,
+    };
 
     /// <summary>The same problem, about these tasks or pieces of work.</summary>
     public Problem About(params TaskLabel[] tasks) => this with
@@ -228,7 +245,6 @@ internal enum ProblemKind
     TaskStarting,
     TaskChanging,
     RecentChange,
-    OtherTasks,
     Unhealthy,
     ProbeFailed,
     FailureNotOver,
@@ -242,14 +258,20 @@ internal enum ProblemKind
     TaskUnhealthy,
     UpgradeUnfinished,
     FewerAfterKills,
-    ReplacementUncertain,
     AppGrown,
     CopyLasted,
     CopyNotKilled,
     JobRetriedLate,
     DaemonLostAgent,
     FewerAfterUpgrade,
-    UpgradeBegun,
+    VersionChanged,
+    WaitedForReturn,
+    ReplacedLate,
+    AccountFull,
+    JobAbandoned,
+    JobsStopped,
+    FewerJobs,
+    OffersUnanswered,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>
@@ -273,10 +295,6 @@ internal enum Guess
 
     /// <summary>The judge assumes that the framework does not repeat a finished job.</summary>
     RunsJobsOnce,
-
-    /// <summary>The judge does not know whether the framework means to keep its tasks as they are.
-    /// </summary>
-    MayKeepTasks,
 }
 
 /// <summary>The damage that a failure has caused, the worst last.</summary>

@@ -17,6 +17,8 @@ internal static class JudgementText
     public const string ReplacesUnreachable = "that it replaces tasks which stay unreachable";
     public const string KeepsUnhealthy = "that it means to keep its unhealthy tasks";
     public const string KillsCopy = "that it kills a duplicate (a failure ended one first)";
+    public const string FlowGoesOn = "that new jobs keep coming";
+    public const string AwaitsFlow = "it waits for further jobs, to see that their flow goes on";
     public const string Slow = "recovered, but slowly";
     public const string AllowedExit = "its process has exited, as it may after this failure";
 
@@ -54,46 +56,42 @@ internal static class JudgementText
         : [];
 
     /// <returns>Null if a problem rests on no guess.</returns>
-    public static Advice? AdviceOf(Problem? problem) => problem?.Guess switch
+    public static Advice? AdviceOf(Problem? problem) => problem switch
     {
-        _ when problem is { Kind: ProblemKind.UpgradeUnfinished } or { IsOfNumber: true } => null,
-        Guess.MayKeepTasks => new(
-            "may keep unhealthy tasks",
-            FrameworkDesign.HealthyKey,
-            "\"count(task(healthy=false)) == 0 and "
-                + $"count(task(state=RUNNING)) >= {problem.Expected}\""),
-        Guess.SameTasks when problem.Found == 0 =>
+        { Guess: Guess.SameTasks, Found: 0, Kind: not ProblemKind.WorkTwice } =>
             new("keeps tasks running", FrameworkDesign.KindKey, "\"queue\""),
-        Guess.SameTasks => AllowNumberOf(problem),
-        Guess.KeepsHealthyTasks =>
-            new("keeps its healthy tasks", FrameworkDesign.ReplacesHealthyTasksKey, "true"),
-        Guess.RetriesJobs => new("retries failed jobs", FrameworkDesign.RetriesJobsKey, "false"),
-        Guess.RunsJobsOnce => new("runs each job once", FrameworkDesign.RepeatsJobsKey, "true"),
-        Guess.ReplacesUnreachable =>
-            new("replaces unreachable tasks", FrameworkDesign.UnreachableWaitKey, "\"5m\""),
+        { Guess: Guess.SameTasks, App: not "" } => Advise(
+            "wants the same tasks again", problem, new() { Replicas = AppReplicas.Any }),
+        { Guess: Guess.KeepsHealthyTasks } =>
+            Advise("keeps its healthy tasks", problem, new() { ReplacesHealthyTasks = true }),
+        { Guess: Guess.RetriesJobs } =>
+            Advise("retries failed jobs", problem, new() { RetriesJobs = false }),
+        { Guess: Guess.RunsJobsOnce } =>
+            Advise("runs each job once", problem, new() { RepeatsJobs = true }),
+        { Guess: Guess.ReplacesUnreachable } => Advise(
+            "replaces unreachable tasks", problem, new() { UnreachableWait = Questions.UsualWait }),
         _ => null,
     };
 
-    /// <summary>The condition that allows the number of tasks that a problem is about.</summary>
-    public static Advice AllowNumberOf(Problem problem)
-    {
-        var least = problem.IsOfNumber ? problem.Least : Math.Min(problem.Found, problem.Expected);
-        var condition = $"\"count(task(state=RUNNING)) >= {Math.Max(1, least)}\"";
-        return new("wants the same tasks again", FrameworkDesign.HealthyKey, condition);
-    }
+    /// <summary>A difference, with its question.</summary>
+    public static string Ask(Problem difference) =>
+        difference.Question is { } question ? $"{Of(difference)}. {question.Text}" : Of(difference);
 
-    /// <summary>Describes what makes a recovery weak, with the key that would decide it.</summary>
-    public static string OfWeakness(Problem weakness) => weakness switch
-    {
-        { IsOfNumber: true, DecidingKey: not null } =>
-            $"{Of(weakness)}; {IfIntended(AllowNumberOf(weakness).Line)}",
-        { DecidingKey: { } key } => $"{Of(weakness)}; {IfIntended(key)}",
-        { Kind: ProblemKind.CopyNotKilled } => Of(weakness),
-        _ => $"{Of(weakness)}; that may be its design",
-    };
+    /// <summary>The same, with both answers.</summary>
+    public static string OfDifference(Problem difference) => difference.Question is { } question
+        ? $"{Ask(difference)} If yes, state {question.Yes.Line}; if no, {question.No.Line}"
+        : Of(difference);
 
-    /// <summary>Names what would replace the guess behind a verdict.</summary>
-    public static string IfIntended(string statement) => $"if that is intended, set {statement}";
+    /// <summary>The same for a report, where each answer has a line of its own.</summary>
+    public static string[] LinesOf(Problem difference) => difference.Question is { } question
+        ? [Ask(difference), .. AnswersOf(question)]
+        : [Of(difference)];
+
+    public static string[] AnswersOf(Question question) =>
+    [
+        $"if yes, add to [{FrameworkDesign.Table}]: {question.Yes.Line}",
+        $"if no, add to [{FrameworkDesign.Table}]: {question.No.Line}",
+    ];
 
     /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>
     public static string Join(string sentence, IEnumerable<string> clauses) =>
@@ -118,7 +116,6 @@ internal static class JudgementText
         var name = problem.Framework;
         var tasks = problem.ListTasks(NamesMax);
         var found = Counts.Of((int)problem.Found, "task");
-        var app = problem.Detail is "" ? name : problem.Detail;
         var running = $"{found} running, not {problem.Expected}";
         var state = EnumNames<TaskState>.Name(problem.State);
         return problem.Kind switch
@@ -136,6 +133,8 @@ internal static class JudgementText
             ProblemKind.StreamSilent => $"the stream of {name} is silent",
             ProblemKind.NoTask => "no task runs",
             ProblemKind.WorkMissing when problem.Tasks is [] => running,
+            ProblemKind.WorkMissing when problem.Detail is not "" =>
+                $"{tasks} did not run again, {problem.Detail}",
             ProblemKind.WorkMissing when problem.Expected == 0 => $"{tasks} did not run again",
             ProblemKind.WorkMissing => $"{tasks} did not run again: {running}",
             ProblemKind.WorkTwice => $"{tasks} run for the same work",
@@ -147,24 +146,6 @@ internal static class JudgementText
             ProblemKind.WorkUnfinished => $"{tasks} did not finish",
             ProblemKind.WorkFinishedTwice => $"{tasks} finished twice",
             ProblemKind.JobRepeated => $"{tasks} ran again after it had finished",
-            ProblemKind.JobGivenUp => $"{tasks} did not run again after {problem.Found} tries",
-            ProblemKind.JobRetriedLate => JobsText.OfLateRetry(problem),
-            ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} is unhealthy",
-            ProblemKind.TaskUnhealthy => $"{found} are unhealthy",
-            ProblemKind.UpgradeUnfinished =>
-                $"an upgrade is unfinished: {problem.Found} of {problem.Expected} tasks are old",
-            ProblemKind.ReplacementUncertain => $"{problem.Detail} runs in place of {tasks}",
-            ProblemKind.AppGrown => $"{app} grew from {problem.Expected:N0} to {found}",
-            ProblemKind.FewerAfterKills =>
-                $"{app} shrank from {problem.Expected:N0} to {found} by its own KILLs",
-            ProblemKind.UpgradeBegun => $"{app} got a new version right after the failure",
-            ProblemKind.FewerAfterUpgrade =>
-                $"{app} shrank from {problem.Expected:N0} to {found} at the end of an upgrade",
-            ProblemKind.DaemonLostAgent => $"{app} has one task on each agent, and did not replace "
-                + (problem.Lack == 1 ? "a lost agent's task" : "the lost agents' tasks"),
-            ProblemKind.CopyLasted => $"{tasks} had a duplicate for {problem.Found:0} s",
-            ProblemKind.CopyNotKilled =>
-                $"{tasks} had a duplicate for {problem.Found:0} s; only a failure ended that",
             ProblemKind.JobNotOver => "it still has tasks",
             ProblemKind.NoExit => "its work is done, and it does not exit",
             ProblemKind.UpdateUnacknowledged => $"an update of {tasks} is not acknowledged",
@@ -173,18 +154,21 @@ internal static class JudgementText
             ProblemKind.AgentAway => $"the agent of {tasks} is not connected",
             ProblemKind.TaskStarting => $"{running}; {tasks} is {state}",
             ProblemKind.TaskChanging => $"{tasks} is {state}",
-            ProblemKind.OtherTasks or ProblemKind.ProbeFailed => problem.Detail,
+            ProblemKind.ProbeFailed => problem.Detail,
             ProblemKind.Unhealthy => $"not healthy: {problem.Detail}",
             ProblemKind.FailureNotOver => $"the failure is not over: {problem.Detail}",
             ProblemKind.Unanswered =>
                 $"{name} has made no call for {problem.Found:0} s, though offers or updates wait",
+            ProblemKind.OffersUnanswered =>
+                $"{name} has left {Counts.Of((int)problem.Expected, "offer")} unanswered for "
+                + $"{problem.Found:0} s; before, it answered them",
             ProblemKind.WatchTooShort =>
                 $"steady needs a wait of {SpanText.Rough(TimeSpan.FromSeconds(problem.Expected))}",
             ProblemKind.RecentChange when problem.Detail is not "" => problem.Detail,
             ProblemKind.RecentChange =>
                 $"its stream and tasks have not stayed the same for {problem.Expected}s",
             ProblemKind.ConditionUnmet => $"{name} is not steady",
-            var kind => throw new UnreachableException($"The problem {kind} has no words."),
+            _ => DifferenceText.Of(problem, tasks),
         };
     }
 
@@ -210,7 +194,6 @@ internal static class JudgementText
                 $"the process has exited with code {problem.Found}; undone{which}",
             ProblemKind.NotSubscribed => $"{name} still not subscribed{time}",
             ProblemKind.StreamSilent => $"the stream of {name} is still silent{time}",
-            ProblemKind.OtherTasks => $"still the wrong tasks{time}: {problem.Detail}",
             _ when problem.IsOfStatedHealth => $"still not healthy{time}: {problem.Detail}",
             ProblemKind.WorkMissing =>
                 $"{Counts.Of(problem.Lack, "task")} still missing{time}{which}",
@@ -295,6 +278,18 @@ internal static class JudgementText
             var kind => throw new UnreachableException($"The doubt {kind} has no words."),
         };
     }
+
+    /// <summary>A statement about the app of a problem, or else about the whole framework.
+    /// </summary>
+    private static Advice Advise(string guess, Problem problem, AppDesign keys)
+    {
+        var (key, value) = keys.List().First();
+
+        return new(guess, key, value)
+        {
+            ForApp = problem.App is "" ? null : new(problem.App, keys),
+        };
+    }
 }
 
 /// <summary>What the judge has guessed, and the statement that would replace the guess.</summary>
@@ -303,5 +298,8 @@ internal static class JudgementText
 /// <param name="Value">Its value in TOML.</param>
 internal sealed record Advice(string Guess, string Key, string Value)
 {
-    public string Line => $"{Key} = {Value}";
+    /// <summary>The same key for one app; null for the whole framework.</summary>
+    public AppStatement? ForApp { get; init; }
+
+    public string Line => ForApp?.Line ?? $"{Key} = {Value}";
 }

@@ -235,6 +235,12 @@ internal sealed class Judges(Simulator simulator)
         }
     }
 
+    /// <summary>The user has answered a question, so the time in which the framework has only had
+    /// its difference does not make it slow.</summary>
+    public void OnExpectationChanged() => _watched
+        .FindAll(watched => watched.Judge is { Problem: null, Differences: not [] })
+        .ForEach(watched => watched.RestartLimit());
+
     /// <summary>Lets the judges inspect the current state of all frameworks.</summary>
     public void Poll()
     {
@@ -316,7 +322,7 @@ internal sealed class Judges(Simulator simulator)
 
         watched.HasFailed = false;
         watched.IsSpared = false;
-        watched.Judge.AssumeBaseline(learnsWork, watched.ReplicasAtFailure, earlier);
+        watched.Judge.AssumeBaseline(learnsWork, earlier);
         watched.RestartLimit();
     }
 
@@ -350,7 +356,7 @@ internal sealed class Judges(Simulator simulator)
     private WatchedFramework Watch(Framework framework, bool learnsWork)
     {
         var judge = new Judge(framework, SettingsOf(framework), simulator, new HealthHistory());
-        judge.AssumeBaseline(learnsWork, earlierReplicas: 0);
+        judge.AssumeBaseline(learnsWork);
         _watched.Add(new WatchedFramework(judge));
         return _watched[^1];
     }
@@ -392,6 +398,15 @@ internal sealed class Judges(Simulator simulator)
 
         // A story shows a recovery at once, and is opened again by the failure's next step.
         var judgement = decision.SoFar ?? decision.Judgement;
+        if (judgement.IsSuccess && watched.Judge.Jobs.AwaitsFlow)
+        {
+            var wait = new Problem(ProblemKind.RecentChange, watched.Judge.Framework.Info.Name);
+            var isSlow = judgement is { Verdict: Verdict.Weak, Difference: null };
+            decision = decision with { IsLate = isSlow };
+            judgement =
+                Verdicts.Postpone(judgement, wait with { Detail = JudgementText.AwaitsFlow });
+        }
+
         if (watched.Judge.Expected.IsBystander)
         {
             judgement = Verdicts.WithoutGuesses(judgement);
@@ -405,7 +420,8 @@ internal sealed class Judges(Simulator simulator)
         }
 
         var isWorse = watched.HasFailed
-            || (judgement.Verdict == Verdict.Weak && BystanderVerdict?.Verdict != Verdict.Fail);
+            || (judgement.IsRemarkable
+                && BystanderVerdict is not ({ Verdict: Verdict.Fail } or { IsAsked: true }));
         if (isWorse && ServesWaits && watched.Judge.Expected.IsBystander)
         {
             BystanderVerdict = judgement;
@@ -450,7 +466,7 @@ internal sealed class Judges(Simulator simulator)
         {
             if (Judge.Steady is { } steady && steady.Replicas > ReplicasAtFailure)
             {
-                _servicesAtFailure = (steady.Replicas, steady.Services.FirstOrDefault());
+                _servicesAtFailure = (steady.Replicas, steady.Baseline.Services.FirstOrDefault());
             }
         }
 
@@ -464,13 +480,13 @@ internal sealed class Judges(Simulator simulator)
         {
             _hitAt = Judge.Now;
             _progress = ProgressOf(Judge);
-            Since = Durations.Max(Since, Judge.Clocks.OldestSince ?? _hitAt);
+            Since = Durations.Max(Since, Judge.OldestSince ?? _hitAt);
         }
 
         /// <summary>Once the oldest problem has ended, the limit is that of the next one.</summary>
         public void FollowOldestProblem()
         {
-            if (Judge.Clocks.OldestSince is { } oldest)
+            if (Judge.OldestSince is { } oldest)
             {
                 Since = Durations.Max(Since, Durations.Min(oldest, _hitAt));
             }

@@ -30,7 +30,7 @@ internal readonly struct Learning(Judge judge, TaskKinds kinds)
         var learned = judge.HasStatedHealth ? null : judge.Expected.Replicas;
         if ((judge.Design.Replicas ?? learned) is { } replicas and > 0)
         {
-            return ExpectedWork.CompareCount(tasks, replicas, name);
+            return ServiceJudge.CompareCount(tasks, replicas, name);
         }
 
         var hasRunTasks = tasks.Running > 0 || (kinds.HasJobs && !kinds.TakesJobsAsServices);

@@ -123,7 +123,8 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     {
         ProblemKind.NotSubscribed => Blocks.Subscriptions,
         ProblemKind.StreamSilent or ProblemKind.UpdateUnacknowledged or ProblemKind.NoExit
-            or ProblemKind.Unanswered => Blocks.Events,
+            or ProblemKind.Unanswered
+            or ProblemKind.OffersUnanswered => Blocks.Events,
         ProblemKind.WorkTwice or ProblemKind.TooManyTasks => Blocks.Events | Blocks.Kills,
         ProblemKind.NoTask or ProblemKind.WorkMissing or ProblemKind.WorkUnfinished
             or ProblemKind.TaskStarting => Blocks.Events | Blocks.Launches | Blocks.Running,
@@ -156,13 +157,13 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         : $"{task.Info.Name} ({SizeOf(task)})";
 
     /// <summary>The agent that has a task's persistent volume; null if the task may move.</summary>
-    private static Agent? HomeOf(ClusterTask task)
+    public static Agent? HomeOf(ClusterTask task)
     {
         var home = task.Agent.Host.Agent;
         return home.IsPresent && !task.Resources.PersistentVolumes.IsEmpty ? home : null;
     }
 
-    private static ResourceQuantities SizeOf(ClusterTask task)
+    public static ResourceQuantities SizeOf(ClusterTask task)
     {
         var size = ResourceQuantities.None;
         foreach (var member in task.Group ?? [task])

@@ -9,10 +9,6 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
     /// <summary>Clauses that hold until the next action.</summary>
     public IReadOnlyList<string> Notes { get; set; } = [];
 
-    /// <summary>Healthy tasks that the framework killed, which is tolerated while the user's health
-    /// condition holds.</summary>
-    public IReadOnlyList<string> ToleratedKills { get; set; } = [];
-
     /// <summary>The clauses of the last poll that found the framework steady.</summary>
     public IReadOnlyList<string> OfLastPass { get; private set; } = [];
 
@@ -23,32 +19,17 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
         _launchesAtAction = Framework.Launches;
         _subscriptionsAtAction = presence.Subscriptions;
         Notes = [];
-        ToleratedKills = [];
         OfLastPass = [];
     }
 
     /// <summary>Call it when the framework is steady.</summary>
-    /// <param name="workload">The framework's expected work; null until it is learned.</param>
+    /// <param name="ofWork">What the comparison of its services and jobs could not verify.</param>
     /// <param name="tasks">The framework's tasks.</param>
     /// <param name="hasOnlyJobs">Whether the framework has jobs, and no service.</param>
-    /// <param name="hasUntestedCopy">Whether a failure has ended a copy at once.</param>
-    public void Collect(
-        ExpectedWork? workload, TaskSurvey tasks, bool hasOnlyJobs, bool hasUntestedCopy)
+    public void Collect(IEnumerable<string> ofWork, TaskSurvey tasks, bool hasOnlyJobs)
     {
         var hasLaunched = Framework.Launches > _launchesAtAction;
-        var ofWork = workload?.FindUnverified() ?? [];
         List<string> clauses = [.. Notes, .. ofWork];
-        if (ToleratedKills is not [])
-        {
-            var killed = TaskLabel.List(presence.LabelsOf(ToleratedKills), JudgementText.NamesMax);
-            clauses.Add($"that it meant to kill {killed}");
-        }
-
-        if (hasUntestedCopy)
-        {
-            clauses.Add(JudgementText.KillsCopy);
-        }
-
         if (tasks.Unhealthy is not [])
         {
             clauses.Add(JudgementText.KeepsUnhealthy);

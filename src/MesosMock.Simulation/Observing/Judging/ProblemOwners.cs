@@ -7,7 +7,7 @@ internal static class ProblemOwners
     public static Judgement Name(Judgement judgement) => judgement with
     {
         Problem = Name(judgement.Problem),
-        Weakness = Name(judgement.Weakness),
+        Differences = [.. judgement.Differences.Select(Name).OfType<Problem>()],
     };
 
     public static Problem? Name(Problem? problem) => problem is null || IsInSentence(problem)
@@ -15,12 +15,14 @@ internal static class ProblemOwners
         : problem with { BeginsWithOwner = true };
 
     private static bool IsInSentence(Problem problem) => problem
-        is { Kind: ProblemKind.AppGrown, Detail: "" }
+        is { IsOfNumber: true, App: AppDesign.All }
         or
         {
             Kind: ProblemKind.Left or ProblemKind.Removed or ProblemKind.NewId
                 or ProblemKind.NotSubscribed or ProblemKind.StreamSilent or ProblemKind.Unanswered
                 or ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied
-                or ProblemKind.CallFlood,
+                or ProblemKind.CallFlood
+                or ProblemKind.OffersUnanswered or ProblemKind.FewerJobs
+                or ProblemKind.JobAbandoned,
         };
 }

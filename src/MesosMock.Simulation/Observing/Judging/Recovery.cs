@@ -17,8 +17,7 @@ internal sealed class Recovery
     private bool _lacksOnlyCalm;
     private bool _isLate;
     private bool _wasLate;
-    private bool _hasSuspicionLasted;
-    private Problem? _weakness;
+    private bool _hadDifference;
 
     // The value of RecoveryTimes.Ran when the framework became steady; null while it is not.
     private TimeSpan? _steadySince;
@@ -97,20 +96,22 @@ internal sealed class Recovery
             : null;
         _times.Advance(poll, isAgentAway: awaited is { IsReturn: true });
 
-        poll = WeighSuspicion(WeighLongCopy(poll));
+        poll = Policy.IsPrecondition ? poll with { Differences = [] } : WeighLongCopies(poll);
         var lacksCalm = poll.Problem is null && poll.Calm < poll.CalmNeeded;
         var problem = lacksCalm ? poll.LackOfCalm : poll.Problem;
         var decision = problem is null
             ? DecideSteady(poll, awaited)
             : DecideUnsteady(problem, poll, awaited);
-        if (poll.Weakness is { } weakness
-            && decision.Judgement.Verdict is Verdict.Open or Verdict.Unclear)
+        if (decision.Judgement is { Verdict: Verdict.Open or Verdict.Unclear, IsAsked: false })
         {
-            // The weakness is certain, even if further failures never leave the framework calm.
-            var open = decision.Judgement with { Weakness = weakness };
+            // A difference is certain, even if further failures never leave the framework calm.
+            var open = decision.Judgement with { Differences = poll.Differences };
             decision = decision with { Judgement = open };
         }
 
+        // A lost job that has made the verdict unclear may yet run again, but late.
+        _wasLate |= _hadDifference && poll.Differences is [];
+        _hadDifference = poll.Differences.Any(one => one.Damage == Damage.Lost);
         _lacksOnlyCalm = lacksCalm;
         if (poll.LintError is { } mistake && mistake.Entry > _question.LintAfter
             && poll.Doubt is not { Kind: DoubtKind.MissingCapability })
@@ -123,31 +124,13 @@ internal sealed class Recovery
     }
 
     /// <summary>A step of a scenario may allow more time than a story does.</summary>
-    private Poll WeighLongCopy(Poll poll)
+    private Poll WeighLongCopies(Poll poll)
     {
-        var allowed = Limits.TimeForPass(poll.CalmNeeded);
-        return poll.LongCopy?.Found > allowed.TotalSeconds
-            ? poll with { Weakness = poll.Weakness ?? poll.LongCopy }
-            : poll;
-    }
+        var allowed = Limits.TimeForPass(poll.CalmNeeded).TotalSeconds;
+        var kept = poll.Differences.Where(
+            one => one.Kind != ProblemKind.CopyLasted || one.Found > allowed);
 
-    /// <summary>A suspicion, such as an unhealthy task, delays the verdict for as long as a pass is
-    /// possible. If the task is still unhealthy then, the verdict is weak.</summary>
-    private Poll WeighSuspicion(Poll poll)
-    {
-        if (poll.Suspicion is not { } suspicion || poll.IsUnhealthy || Policy.IsPrecondition)
-        {
-            return poll;
-        }
-
-        var timeForPass = Durations.Min(Limits.Prompt, Limits.Timeout) - _times.Counted;
-        _hasSuspicionLasted |= timeForPass <= TimeSpan.Zero || IsPatienceOver;
-        if (_hasSuspicionLasted)
-        {
-            return poll with { Weakness = poll.Weakness ?? suspicion };
-        }
-
-        return poll with { Problem = suspicion.AsWeakAtWorst(), PatienceLeft = timeForPass };
+        return poll.Differences is [] ? poll : poll with { Differences = [.. kept] };
     }
 
     private Decision DecideSteady(Poll poll, PlannedStep? awaited)
@@ -163,13 +146,14 @@ internal sealed class Recovery
             return Decision.Open;
         }
 
+        // The time that a difference gets is no sign of a slow framework.
+        _isLate &= poll.Differences is [];
         _wasLate |= _isLate;
-        _weakness = poll.Weakness ?? _weakness;
         var room = UnverifiedMax - _unverified.Count;
         _unverified.AddRange(poll.Unverified.Except(_unverified).Take(room).ToList());
         _times.RestartLimit();
 
-        var soFar = JudgeSoFar(isFailureOver: awaited is null);
+        var soFar = JudgeSoFar(poll, isFailureOver: awaited is null);
         var pending = FindPending(poll, awaited);
         var judgement = pending is null ? Complete(soFar, poll) : new(Verdict.Open, pending);
         return new(judgement, IsFinal: pending is null)
@@ -197,7 +181,7 @@ internal sealed class Recovery
         return took <= Limits.Timeout + Limits.Grace;
     }
 
-    private Judgement JudgeSoFar(bool isFailureOver)
+    private Judgement JudgeSoFar(Poll poll, bool isFailureOver)
     {
         // If most of an outage has passed in a stall, the framework had no time to react to it.
         var stood = _times.StoodInOutage;
@@ -212,12 +196,13 @@ internal sealed class Recovery
         var mayHaveWaitedLong = hasWaitedLong || (hasWaited && Limits.AreOff);
         var hasNeverReplaced = mayHaveWaitedLong && !_times.HasRecoveredInOutage;
         string[] ofWaiting = hasNeverReplaced ? [JudgementText.ReplacesUnreachable] : [];
-        var isWeak = _wasLate || hasWaitedLong || _weakness is not null;
-        return new(isWeak ? Verdict.Weak : Verdict.Pass)
+        var isSlow = _wasLate || (hasWaitedLong && poll.Differences is []);
+        var pass = new Judgement(isSlow ? Verdict.Weak : Verdict.Pass)
         {
-            Weakness = _weakness,
             Unverified = [.. _unverified, .. ofWaiting],
         };
+
+        return Verdicts.WithDifferences(pass, poll.Differences);
     }
 
     /// <summary>What the verdict on a steady framework still waits for; null for nothing.</summary>
@@ -255,7 +240,7 @@ internal sealed class Recovery
 
         var failures = poll.Failures;
         var after = _question.FailuresAfter ?? long.MaxValue;
-        if (Policy.NeedsHit && failures.HasOnlyMissed(after) && !_wasLate && _weakness is null)
+        if (Policy.NeedsHit && failures.HasOnlyMissed(after) && soFar.Verdict == Verdict.Pass)
         {
             return new(Verdict.Unclear, Doubt: failures.Miss);
         }
@@ -300,11 +285,16 @@ internal sealed class Recovery
         _times.Excuse(ExcuseKind.None);
         var limit = problem.IsSettling ? Limits.Timeout + Limits.Grace : Limits.Timeout;
         var isOutOfTime = _times.Counted >= limit || IsPatienceOver;
-        var weakness = problem.AtWorst ?? (problem.IsSettling ? poll.Weakness : null);
-        if (weakness is not null && isOutOfTime && limit > TimeSpan.Zero)
+        Problem[] differences = problem switch
         {
-            var weak = new Judgement(Verdict.Weak) { Weakness = weakness };
-            return new(weak, IsFinal: true) { SoFar = weak, SteadyAfter = _times.Ran };
+            { AtWorst: { } atWorst } => [atWorst, .. poll.Differences],
+            { IsSettling: true } => [.. poll.Differences],
+            _ => [],
+        };
+        if (differences is not [] && isOutOfTime && limit > TimeSpan.Zero)
+        {
+            var asked = Verdicts.WithDifferences(new(Verdict.Pass), differences);
+            return new(asked, IsFinal: true) { SoFar = asked, SteadyAfter = _times.Ran };
         }
 
         if (_times.Counted >= limit)

@@ -25,6 +25,9 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     // The real time since which the framework has been asked and silent, and its calls until then.
     private (TimeSpan Since, long Calls)? _silence;
 
+    // The real time since which it has had offers and answered none, and its answers until then.
+    private (TimeSpan Since, long Answers)? _unanswered;
+
     /// <summary>Whether the framework has made no call since offers or updates that came a while
     /// ago.</summary>
     public bool IsSilent => Now - _silence?.Since >= AnswerTime;
@@ -65,6 +68,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         _hasAnsweredLate = false;
         _launchesAtStep = Framework.Launches;
         _silence = null;
+        _unanswered = null;
     }
 
     /// <summary>Learns how the framework treats offers. Call it only while there is no failure.
@@ -91,6 +95,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     /// <summary>Tracks the framework's silence; call it at each poll.</summary>
     public void Update()
     {
+        UpdateOffers();
         var isAsked = presence.IsListening()
             && (HasUnansweredOffers(Framework) || HasUnansweredUpdates(Framework, simulator));
         if (_silence is { } silence && (!isAsked || silence.Calls != Metrics.CallsButSubscribe))
@@ -110,18 +115,27 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         }
     }
 
+    /// <summary>A framework that hangs keeps its tasks, so after a failure it must also answer its
+    /// offers. Otherwise this learns whether it holds them by design.</summary>
+    /// <param name="isInFailure">Whether it has not been steady since a failure's last step.
+    /// </param>
+    /// <param name="failedAt">When it last lost a task or its stream; null if never.</param>
     /// <returns>Null unless the verdict must wait for an answer.</returns>
-    public Problem? FindProblem()
+    public Problem? FindProblem(bool isInFailure, Instant? failedAt)
     {
-        if (_silence is not { } silence || _holdsOffers || _hasAnsweredLate || !MustAnswer())
+        if (isInFailure)
         {
-            return null;
+            return FindSilence() ?? FindUnansweredOffers();
         }
 
-        var name = Framework.Info.Name;
-        return IsSilent
-            ? new(ProblemKind.Unanswered, name) { Found = (Now - silence.Since).TotalSeconds }
-            : new(ProblemKind.RecentChange, name) { Detail = "it has not answered yet" };
+        // After long filters, the first offers that a hung framework ignores come late.
+        if (simulator.Now - failedAt < Steadiness.RecoveryTimeout * simulator.Clock.Speed)
+        {
+            return FindUnansweredOffers() is { Damage: Damage.Dead } late ? late : null;
+        }
+
+        Learn();
+        return null;
     }
 
     public Problem? FindLateAcknowledgement()
@@ -137,6 +151,63 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
 
         var subject = late.TaskId is null ? new("an operation") : late.Label;
         return new Problem(ProblemKind.UpdateUnacknowledged, Framework.Info.Name).About(subject);
+    }
+
+    private Problem? FindSilence()
+    {
+        if (_silence is not { } silence || _holdsOffers || _hasAnsweredLate || !MustAnswer())
+        {
+            return null;
+        }
+
+        var name = Framework.Info.Name;
+        return IsSilent
+            ? new(ProblemKind.Unanswered, name) { Found = (Now - silence.Since).TotalSeconds }
+            : new(ProblemKind.RecentChange, name) { Detail = "it has not answered yet" };
+    }
+
+    /// <summary>A framework that has declined its offers so far must go on answering them. Other
+    /// calls are no answer.</summary>
+    private Problem? FindUnansweredOffers()
+    {
+        if (_unanswered is not { } open || _holdsOffers || _hasAnsweredLate
+            || Metrics.OffersDeclined == 0 || MayHaveLostMessage())
+        {
+            return null;
+        }
+
+        var name = Framework.Info.Name;
+        var time = Now - open.Since;
+
+        return time >= AnswerTime
+            ? new(ProblemKind.OffersUnanswered, name)
+            {
+                Found = time.TotalSeconds,
+                Expected = Framework.Offers.Count,
+            }
+            : new(ProblemKind.RecentChange, name) { Detail = "it has not answered yet" };
+    }
+
+    private void UpdateOffers()
+    {
+        var answers = Metrics.OffersAccepted + Metrics.OffersDeclined;
+        var hasOffers = presence.IsListening() && Framework.Offers.Count > 0;
+        if (_unanswered is { } open && (!hasOffers || open.Answers != answers))
+        {
+            _hasAnsweredLate |= open.Answers != answers && Now - open.Since >= AnswerTime;
+            _unanswered = null;
+        }
+
+        _unanswered ??= hasOffers ? (Now, answers) : null;
+    }
+
+    private bool MayHaveLostMessage()
+    {
+        var since = Framework.Offers.First?.MadeAt < _answeredAt
+            ? Framework.Offers.First.MadeAt
+            : _answeredAt;
+
+        return simulator.Faults.Rules.Any(rule => MayHaveSwallowedMessage(rule, Framework, since));
     }
 
     private bool MustAnswer()

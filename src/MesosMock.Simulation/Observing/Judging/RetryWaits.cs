@@ -58,7 +58,9 @@ internal sealed class RetryWaits(Simulator simulator)
     public void OnBack(JobLaunch lost)
     {
         var waited = (simulator.Now - lost.LostAt).GetValueOrDefault();
-        lost.Wait = new(waited, JobsAhead: _launches - lost.PlaceAtEnd);
+        var returned = lost.Job.Launches.LastOrDefault(
+            launch => launch.Fate == JobFate.Running && launch.BackAt == simulator.Now);
+        lost.Wait = new(waited, JobsAhead: _launches - lost.PlaceAtEnd, returned?.State);
         if (waited >= Patience && IsQueued(lost))
         {
             _longWaits.Enqueue(lost);
@@ -108,7 +110,9 @@ internal sealed class RetryWaits(Simulator simulator)
 /// <summary>How long a lost job has waited until it ran again.</summary>
 /// <param name="Length">In the cluster's time.</param>
 /// <param name="JobsAhead">How many other jobs were launched meanwhile.</param>
-internal sealed record RetryWait(TimeSpan Length, long JobsAhead)
+/// <param name="ReturnedAs">The state in which its lost task has come back; null after a retry.
+/// </param>
+internal sealed record RetryWait(TimeSpan Length, long JobsAhead, TaskState? ReturnedAs)
 {
     /// <summary>Tells of this wait in place of a problem that has called the job lost.</summary>
     public Problem Replace(Problem ofLostJob) => ofLostJob with
@@ -116,6 +120,7 @@ internal sealed record RetryWait(TimeSpan Length, long JobsAhead)
         Kind = ProblemKind.JobRetriedLate,
         Found = Length.TotalSeconds,
         Expected = JobsAhead,
-        Guess = Guess.None,
+        State = ReturnedAs ?? TaskState.Staging,
+        Question = null,
     };
 }

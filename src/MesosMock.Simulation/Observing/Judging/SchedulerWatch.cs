@@ -112,7 +112,8 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     /// </summary>
     private bool RunsServices()
     {
-        if (OwnJudges.Any(judge => judge.Steady is { Replicas: > 0, HasJobs: false }))
+        if (OwnJudges.Any(judge => judge.Steady is { Replicas: > 0 } steady
+            && steady.Baseline.Services.All(judge.IsService)))
         {
             return true;
         }

@@ -37,7 +37,10 @@ internal static class TaskCopies
         IReadOnlyList<string> named = judge.Problem is { Damage: Damage.Twice } twice
             ? twice.Tasks
             : [];
-        var groups = judge.Steady?.AllCopies is [_, ..] all ? all : [named];
+        var all = (judge.Steady?.Services.Copies ?? [])
+            .Select(tasks => tasks.Select(task => task.Id.Value))
+            .ToList();
+        var groups = all is [] ? [named] : all;
         return groups.Select(ids => ids.Select(id => judge.Framework.Tasks.Find(new TaskId(id)))
             .OfType<ClusterTask>()
             .Where(Steadiness.IsLive)

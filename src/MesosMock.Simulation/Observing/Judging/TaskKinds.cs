@@ -38,6 +38,7 @@ internal sealed class TaskKinds(Presence presence, Simulator simulator)
             Services = services,
             HasOnlyJobs = HasJobs && services == 0,
             HasFinishedJob = _hasFinishedJob,
+            HasFlow = HasJobs && simulator.Observers.Jobs.Of(Framework).Flow.HasFlowed,
             IsFollowedByOtherWork = Finished.IsFollowedByOtherWork(Framework),
             IsProbed = !settings.IsBystander && simulator.Observers.Probe is not null,
         };

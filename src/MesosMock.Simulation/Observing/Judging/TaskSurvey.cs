@@ -68,7 +68,7 @@ internal sealed class TaskSurvey
         Services.Where(task => task.Replaces is null).Select(task => task.LaunchedAt);
 
     /// <inheritdoc cref="ActionStory.Work"/>
-    public SeenWork Describe(WorkComparison steady, SeenWork seen)
+    public SeenWork Describe(ExpectedWork steady, SeenWork seen)
     {
         // The failure may have ended some of the jobs by now.
         var jobs = Jobs.Where(job => job.RanAt is not null);
@@ -80,7 +80,7 @@ internal sealed class TaskSurvey
         {
             Running = running,
             Services = steady.Replicas,
-            MayGrow = steady.MayGrow || steady.HasNewApp,
+            MayGrow = steady.Baseline.MayGrow || steady.Services.MayHaveOtherNumber,
             StartTime = time,
         };
     }
@@ -99,18 +99,7 @@ internal sealed class TaskSurvey
             Labels = [.. Unhealthy.Take(NamesMax).Select(task => task.Label)],
             Found = Unhealthy.Count,
             Expected = Running,
-            Guess = Guess.MayKeepTasks,
         };
-    }
-
-    /// <summary>Whether more services may follow the newest one. A framework that has paused
-    /// between two of its first launches may pause again.</summary>
-    public bool HasRecentLaunch()
-    {
-        var launches = FirstLaunches.Order().ToList();
-        var pauses = launches.Zip(launches.Skip(1), (first, next) => 2 * (next - first));
-        var recently = pauses.Append(Steadiness.LearningTime * _simulator.Clock.Speed).Max();
-        return Services.Exists(task => _simulator.Now - task.LaunchedAt < recently);
     }
 
     /// <summary>The tasks that run on agents which a new master has not heard from.</summary>
@@ -133,12 +122,14 @@ internal sealed class TaskSurvey
     {
         // The task's state, list and kill progress each get their own bits.
         const int PlaceShift = 2;
+        const int HealthShift = 5;
         const int StateShift = 6;
         var killAsked = task.IsKillAsked ? 0b01 : 0;
         var killBegun = task.Kill is not null ? 0b10 : 0;
         var place = (int)task.Place << PlaceShift;
         var state = (int)task.State << StateShift;
-        return 1 + killAsked + killBegun + place + state;
+        var unhealthy = task.Healthy is false ? 1 << HealthShift : 0;
+        return 1 + killAsked + killBegun + place + state + unhealthy;
     }
 
     private void Add(ClusterTask task, bool isService)

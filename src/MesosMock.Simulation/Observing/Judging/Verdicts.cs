@@ -12,6 +12,9 @@ internal static class Verdicts
         Verdict.NotApplicable, Verdict.Fail,
     ];
 
+    /// <summary>The framework has recovered, and has no difference.</summary>
+    public static Judgement Passed { get; } = new(Verdict.Pass);
+
     /// <summary>There is no verdict yet.</summary>
     public static Judgement Open { get; } = new(Verdict.Open);
 
@@ -40,7 +43,12 @@ internal static class Verdicts
     {
         var worst = judgements.MaxBy(RankOf) ?? new(Verdict.Pass);
         var unverified = judgements.SelectMany(judgement => judgement.Unverified);
-        return worst with { Unverified = [.. unverified.Distinct()] };
+        var differences = judgements.SelectMany(judgement => judgement.Differences);
+        return worst with
+        {
+            Unverified = [.. unverified.Distinct()],
+            Differences = Merge([.. worst.Differences, .. differences]),
+        };
     }
 
     /// <summary>
@@ -61,9 +69,11 @@ internal static class Verdicts
         {
             var fails = hasError || judgement.Verdict == Verdict.Fail;
             var problem = judgement.Doubt is null ? judgement.Problem : null;
-            judgement = new(fails ? Verdict.Fail : Verdict.Weak, problem)
+            var isAsked = problem is null && judgement.Difference is { IsOnlySlow: false };
+            var mild = isAsked ? Verdict.Unclear : Verdict.Weak;
+            judgement = new(fails ? Verdict.Fail : mild, problem)
             {
-                Weakness = judgement.Weakness,
+                Differences = judgement.Differences,
             };
         }
 
@@ -111,13 +121,47 @@ internal static class Verdicts
     public static Judgement WithoutGuesses(Judgement judgement) => judgement with
     {
         Problem = judgement.Problem is { } problem ? problem with { Guess = Guess.None } : null,
-        Weakness = judgement.Weakness is { } weak ? weak with { Guess = Guess.None } : null,
+        Differences = [.. judgement.Differences.Select(one => one with { Question = null })],
     };
 
-    /// <param name="pass">The judgement so far.</param>
-    /// <param name="weakness">Null if the recovery was only slow.</param>
-    public static Judgement Weaken(Judgement pass, Problem? weakness) =>
-        pass with { Verdict = Verdict.Weak, Weakness = weakness };
+    /// <summary>A recovery as it would count without its differences.</summary>
+    public static Judgement WithoutDifferences(Judgement recovered) => recovered.Difference is null
+        ? recovered
+        : recovered with { Verdict = Verdict.Pass, Differences = [] };
+
+    /// <summary>The framework has recovered so far, and its verdict waits for something.</summary>
+    public static Judgement Postpone(Judgement recovered, Problem wait) =>
+        new(Verdict.Open, wait) { Differences = recovered.Differences };
+
+    /// <summary>A recovery that was too slow for a pass.</summary>
+    public static Judgement Weaken(Judgement pass) =>
+        pass.IsAsked ? pass : pass with { Verdict = Verdict.Weak };
+
+    /// <summary>The verdict on a framework that has recovered, with further differences. Doubt is
+    /// no success: each one that is not only slow makes it unclear.</summary>
+    public static Judgement WithDifferences(Judgement pass, IEnumerable<Problem> differences)
+    {
+        var all = Merge([.. pass.Differences, .. differences]);
+        var verdict = all switch
+        {
+            [] => pass.Verdict,
+            [{ IsOnlySlow: true }, ..] => Verdict.Weak,
+            _ => Verdict.Unclear,
+        };
+
+        return pass with { Verdict = verdict, Differences = all };
+    }
+
+    /// <summary>Keeps the first of equal differences, and puts the slow ones last. A task that was
+    /// replaced late ends the question why its app lacks one.</summary>
+    public static List<Problem> Merge(IReadOnlyList<Problem> differences) =>
+    [
+        .. differences
+            .Where(one => one is not { IsOfNumber: true, Damage: Damage.Lost } || !differences.Any(
+                late => late.Kind == ProblemKind.ReplacedLate && late.App == one.App))
+            .DistinctBy(one => (one.Framework, one.Kind, one.App))
+            .OrderBy(one => one.IsOnlySlow),
+    ];
 
     /// <summary>A framework that was away before a failure may stay away, as when its user has
     /// stopped it.</summary>
@@ -131,13 +175,15 @@ internal static class Verdicts
     public static Judgement With(Judgement pass, string unverified) =>
         pass with { Unverified = [.. pass.Unverified, unverified] };
 
-    private static (int Verdict, bool IsHarmed) RankOf(Judgement judgement)
+    private static (int Verdict, bool IsAsked, bool IsHarmed) RankOf(Judgement judgement)
     {
         // One framework's unclear verdict must not hide another's problem that is about to become a
         // failure.
         var isFailing = judgement is { Verdict: Verdict.Open, Problem.EndsByItself: false };
-        var rank = isFailing ? RankOf(Verdict.Unclear) + 1 : RankOf(judgement.Verdict);
-        var harm = judgement.Weakness ?? judgement.Problem;
-        return (rank, harm is { Kind: not ProblemKind.RecentChange });
+        var rank = judgement.IsAsked ? RankOf(Verdict.Weak) : RankOf(judgement.Verdict);
+        var harm = judgement.Difference ?? judgement.Problem;
+        var isHarmed = harm is { Kind: not ProblemKind.RecentChange };
+
+        return (isFailing ? RankOf(Verdict.Unclear) + 1 : rank, judgement.IsAsked, isHarmed);
     }
 }

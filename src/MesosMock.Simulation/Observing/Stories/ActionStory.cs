@@ -110,7 +110,7 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     public bool IsListed => Kind switch
     {
         StoryKind.Disturbance => true,
-        StoryKind.Repair => Verdict is Verdict.Fail or Verdict.Weak
+        StoryKind.Repair => Judgement is { IsRemarkable: true }
             || OpenProblem?.Length >= LastingProblem.LengthMin,
         _ => false,
     };
@@ -283,6 +283,10 @@ internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text
     /// <summary>Whether the step is left out first when screen space is short.</summary>
     public bool IsMinor { get; init; }
 
+    /// <summary>Whether the step is a framework's KILL. Without it, the mock would seem to have
+    /// killed the task.</summary>
+    public bool IsKill { get; init; }
+
     /// <summary>Whether the line explains the verdict, and tells of no event. Only the whole story
     /// shows it.</summary>
     public bool IsDetail { get; init; }
@@ -314,6 +318,9 @@ internal enum StoryStepKind
     /// <summary>One of the last lines that the framework's process wrote before it exited.
     /// </summary>
     Output,
+
+    /// <summary>What a framework did about offers while its task was missing.</summary>
+    Evidence,
 }
 
 internal enum StoryOutcome

@@ -166,7 +166,8 @@ internal sealed class HitFrameworks(Simulator simulator)
         {
             var framework = judge.Framework;
             var key = KeyOf(framework.Info.Name);
-            var hasTrouble = judge.Problem is { EndsByItself: false } || judge.Weakness is not null;
+            var hasTrouble =
+                judge.Problem is { EndsByItself: false } || judge.Differences is not [];
             if (_hit.TryGetValue(key, out var member))
             {
                 member.Framework = framework;
@@ -199,11 +200,11 @@ internal sealed class HitFrameworks(Simulator simulator)
         foreach (var (judge, judgement) in own)
         {
             var member = _hit.GetValueOrDefault(KeyOf(judge.Framework.Info.Name));
-            member?.WasWeak |= judgement.Verdict == Verdict.Weak;
+            member?.WasWeak |= judgement.Verdict == Verdict.Weak || judgement.IsAsked;
         }
 
         var worst = Verdicts.Worst(own.ConvertAll(one => one.Judgement));
-        return worst.HasRecovered && FindUntested(cause) is { } untested
+        return worst.IsSuccess && FindUntested(cause) is { } untested
             ? Verdicts.OfUntested(untested.Framework.Info.Name)
             : worst;
     }
@@ -217,7 +218,8 @@ internal sealed class HitFrameworks(Simulator simulator)
         [
             .. _hit.Select(pair => new StoryFramework(
                 TextLengths.Clip(pair.Value.Framework.Info.Name, StorySteps.KeptCharactersMax),
-                keys.Contains(pair.Key) || (verdict == Verdict.Weak && pair.Value.WasWeak))),
+                keys.Contains(pair.Key)
+                    || (verdict is Verdict.Weak or Verdict.Unclear && pair.Value.WasWeak))),
         ];
     }
 

@@ -37,7 +37,7 @@ internal sealed class LateHarm(Judges judges, Simulator simulator)
             return null;
         }
 
-        var known = story.End.Weakness is null ? Verdict.Pass : Verdict.Weak;
+        var known = story.End.Difference is null ? Verdict.Pass : Verdict.Unclear;
         var hit = judges.All.Where(story.Frameworks.Includes);
         return hit.Any(judge => HasGivenUp(judge) || HasHarmedJob(judge)) ? story : null;
 

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 /// poll then depends on the second: a pass between two failures, and unclear right after one. This
 /// line counts instead, and names only a problem that lasts.
 /// </summary>
-/// <param name="Verdict">Open, or weak once a weakness was found.</param>
+/// <param name="Verdict">Open, or weak once a difference was found.</param>
 /// <param name="Summary">Such as <c>so far 123 tasks hit, 120 recovered</c>; null to keep the
 /// usual one.</param>
 internal sealed record SoFarLine(Verdict Verdict, string? Summary)
@@ -23,7 +23,7 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
         StoryDecision decision,
         StoryFacts facts,
         StoryEnd end,
-        string? weakness,
+        string? difference,
         OngoingFailures? others)
     {
         var verdict = decision.Judgement.Verdict;
@@ -36,16 +36,17 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
         var isBlamed = decision.Outcome == StoryOutcome.Disturbed
             && others is null or { Problem: not null, Doubt: null };
         var isUndecided = facts.Lasting is not null || facts.IsFollowed;
-        if (isUndecided && end.HasCountedFailures && weakness is not null)
+        if (isUndecided && end.HasCountedFailures && difference is not null)
         {
-            // A problem that runs towards a failure matters more than the weakness.
+            // A problem that runs towards a failure matters more than the difference.
             var worse = isBlamed && facts.Problem is { AtWorst: null } problem ? problem : null;
-            var text = worse is null ? weakness : JudgementText.Still(worse);
-            return new(Verdict.Weak, text) { IsBlamed = isBlamed };
+            var text = worse is null ? difference : JudgementText.Still(worse);
+            var mild = end.Difference is { IsOnlySlow: false } ? Verdict.Unclear : Verdict.Weak;
+            return new(mild, text) { IsBlamed = isBlamed };
         }
 
         var goesOn = facts.Lasting is not null || (others is not null && facts.IsFollowed);
-        if (!goesOn || verdict == Verdict.Weak || isBlamed)
+        if (!goesOn || decision.Judgement.IsRemarkable || isBlamed)
         {
             return null;
         }

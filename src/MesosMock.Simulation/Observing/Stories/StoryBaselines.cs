@@ -11,18 +11,14 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
         var servesWaits = action is not null || stories.IsActionUndecided;
         judges.ServesWaits |= servesWaits;
 
-        // A judge forgets at the next action that a healthy task was replaced.
-        stories.Undecided
-            .FindAll(one => one.End.Weakness is { IsOfHealthyTask: true } or { IsOfNumber: true })
-            .ForEach(story => story.End.RuleOutPass());
         if (stories.Followed.Exists(story => story.End.Problem is not null))
         {
             return;
         }
 
-        KeepWeakVerdicts();
+        KeepResults();
         judges.ServesWaits = servesWaits;
-        if (!stories.Undecided.Exists(story => story.IsOfAction && story.Cause.HasNextStep))
+        if (!stories.Undecided.Exists(NeedsItsBaseline))
         {
             judges.AssumeBaselines(learnsWork: true);
         }
@@ -40,9 +36,14 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
         }
     }
 
-    /// <summary>A story may lack only its calm time. The judges forget with their old baselines
-    /// that its recovery was slow, or that a healthy task was killed.</summary>
-    private void KeepWeakVerdicts()
+    /// <summary>A story that waits for its verdict shares its baseline with the next failure,
+    /// unless it has a difference that is none of that failure's business.</summary>
+    private static bool NeedsItsBaseline(StoryDraft story) =>
+        story.IsOfAction && (story.Cause.HasNextStep || story.End.Difference is null);
+
+    /// <summary>A story may lack only its calm time when the next failure restarts the time limit.
+    /// </summary>
+    private void KeepResults()
     {
         var timeForPass = Limits.TimeForPass(simulator.Options.Design);
         foreach (var story in stories.Undecided)
@@ -52,10 +53,7 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
             var took = story.End.Failures.Longest / simulator.Clock.Speed;
             var isLate = judges.IsLate(story.Frameworks.Includes)
                 && (stories.Failing is [] || took > timeForPass);
-            if (isLate || story.End.Weakness is not null)
-            {
-                story.End.RuleOutPass();
-            }
+            story.End.KeepResult(isLate);
         }
     }
 }

@@ -94,11 +94,11 @@ internal sealed record StoryChoice(long Sequence, string Title)
         story.Outcome is StoryOutcome.Open or StoryOutcome.Recovering && HasJudgedFramework(story);
 
     /// <summary>Whether the framework has failed or was weak in a story, or has a problem that
-    /// lasts.</summary>
+    /// lasts, or one that the story asks about.</summary>
     public static bool HasGoneWrong(ActionStory story)
     {
         var endsBadly = story.Outcome is StoryOutcome.Failed or StoryOutcome.Disturbed
-            || story.Verdict == Verdict.Weak;
+            || story.Judgement is { IsRemarkable: true };
         var hasLastingProblem = story.OpenProblem?.Length >= LastingProblem.LengthMin
             || story.Stops.Any(stop => stop.OpenProblem?.Length >= LastingProblem.LengthMin)
             || FindStartOfLastingProblem(story) is not null;

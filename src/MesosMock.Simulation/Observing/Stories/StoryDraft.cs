@@ -35,6 +35,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     private bool _needsMessageChange = head.NeedsMessageChange;
     private bool _hasRepeatedJobs;
     private StoryStep? _twice;
+    private Instant? _probeFailedAt;
     private Lapse? _lapse;
     private Suggestion? _suggestion = head.Suggestion;
     private CachedView? _view;
@@ -55,6 +56,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public HitFrameworks Frameworks { get; } = new(simulator);
 
     public StoryStops Stops { get; } = new(head, simulator);
+
+    /// <summary>Null while no task or job is missing.</summary>
+    public OfferEvidence? Evidence { get; private set; }
 
     public IEnumerable<long> Related => _related;
 
@@ -236,6 +240,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void OnMessageChange() =>
         _needsMessageChange |= End.LongestBlame < StoryVerdict.UsualDelay;
 
+    /// <summary>Whether the story tells of a failure that a framework had at some time.</summary>
+    public bool IsAbout(string framework, Instant time) => head.Kind == StoryKind.Disturbance
+        && head.Time <= time && !(EndedAt < time) && Frameworks.Includes(framework);
+
     public bool IsRelated(long action) => _related.Contains(action);
 
     /// <summary>Whether this action's story tracks the task, having seen its update, its KILL, or
@@ -299,7 +307,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void OnWork(SeenWork? work)
     {
         // After a weak verdict the judge expects the surplus, which a fresh framework lacks.
-        var hasSurplus = End.Weakness?.Damage == Damage.Twice && work?.Services > _work?.Services;
+        var hasSurplus = End.Difference?.Damage == Damage.Twice && work?.Services > _work?.Services;
         if (work is not null && End.Judgement.Verdict != Verdict.Fail && !hasSurplus)
         {
             _hasGrown |= work.MayGrow;
@@ -328,7 +336,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public void ExplainCounts(JobJudge jobs)
     {
-        End.Retries.Follow(jobs, End.Weakness);
+        End.Retries.Follow(jobs, End.Difference);
         var reasons = jobs.ExplainCounts(head.Time);
         if (!reasons.SequenceEqual(End.JobReasons))
         {
@@ -340,7 +348,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var names = JobsText.NameTwice(twice.ConvertAll(job => jobs.Account.Describe(job).Title));
         if (names is not null && StorySteps.Keep(names) is var text && text != _twice?.Text)
         {
-            var after = simulator.Now - head.Time;
+            var first = twice.Min(job => job.Finished?.EndedAt) ?? simulator.Now;
+            var after = _twice?.After ?? (first - head.Time);
             _twice = new StoryStep(after, StoryStepKind.Cluster, text, IsCaused: false);
             _view = null;
         }
@@ -371,14 +380,20 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         if (judgement is { Verdict: Verdict.Fail, Problem.Kind: ProblemKind.ProcessEnded })
         {
-            KeepLastOutput();
+            _output.AddRange(CrashOutput.StepsOf(head, simulator));
         }
 
         var recoveryBefore = End.FirmRecovery;
         End.OnJudgement(Stops.KeepCause(judgement), changedAt, running);
-        Hits.Choose(End.Problem ?? End.Weakness, _work?.Services ?? 0);
+        Hits.Choose(End.Problem ?? End.Difference, _work?.Services ?? 0);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
-        if (recoveryBefore is { } time && End is { FirmRecovery: null, Weakness: null }
+        _probeFailedAt = End.Problem?.Output is [_, ..] ? _probeFailedAt ?? simulator.Now : null;
+        if (followed.Contains(this))
+        {
+            Evidence = OfferEvidence.Follow(Evidence, this, simulator);
+        }
+
+        if (recoveryBefore is { } time && End is { FirmRecovery: null, Difference: null }
             && !End.WasAmidFailures)
         {
             // The framework has a new problem, so its earlier recovery moves from the story's last
@@ -404,13 +419,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var text = new StoryEndText(End, head.Time, cause, simulator);
         var draw = text.DescribeNextDraw();
         var countdown = planned?.Describe(simulator.Now) + draw;
-        Pending pending = new(owed, delay, planned, countdown, End.Weakness);
+        Pending pending = new(owed, delay, planned, countdown, End.Difference);
         if (!IsFollowed && _view?.Pending == pending && !KeepsFailing)
         {
             return _view.Story;
         }
 
-        var hasResult = End.Weakness is not null || (Hits.IsAnyOver && !Hits.IsOverdue);
+        var hasResult = End.Difference is not null || (Hits.IsAnyOver && !Hits.IsOverdue);
         var facts = End.GatherFacts(IsFollowed, planned, hasResult, FindCalmLeft());
         var mistakes = new Circumstances
         {
@@ -424,24 +439,18 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var line = new MistakeText(Worst, _lapse, head.Time, End.NamesOwner)
             .AddTo(ofRecovery, decision.Recovery, End.HasCountedFailures)
             ?? StoryEndText.AddOwed(ofRecovery, decision, owed);
-        var soFar = SoFarLine.Find(decision, facts, End, text.DescribeWeakness(), ongoing);
+        var soFar = SoFarLine.Find(decision, facts, End, text.DescribeDifference(), ongoing);
         line = text.Show(line, Stops.Cause is null ? soFar : null, facts);
         line = StoryEndText.AddNextDraw(line, draw, decision, facts);
         var hasNoEffect = cause.Ratios.Count > 0 ? delay is not null : _states.Count == 0;
         var isBad = soFar is null or { IsBlamed: true }
             && decision.Recovery.Outcome is StoryOutcome.Disturbed or StoryOutcome.Failed;
         var isUnrecovered = cause.HasHitNothing || (isBad && !End.LacksOnlyOtherWork);
-        List<StoryStep> steps = [.. Steps.ToList(), .. _output];
-        if (_twice is not null)
-        {
-            // It stands last, where a short panel keeps it.
-            steps.Add(_twice with { After = steps.Append(_twice).Max(step => step.After) });
-        }
-
+        var steps = Steps.ToList([.. NotesOf(decision.Recovery, isBad), .. _output]);
         var lastTime = steps is [.., var last] ? last.After : TimeSpan.Zero;
         var story = Stops.AddTo(head) with
         {
-            Steps = [.. steps, .. NotesOf(decision.Recovery, isBad, lastTime)],
+            Steps = [.. steps, .. GuessesOf(decision.Recovery, isBad, lastTime)],
             Outcome = decision.Outcome,
             End = StorySteps.Keep(line.Text),
             Summary = StorySteps.Keep(line.Summary),
@@ -488,9 +497,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         // Beside one framework's failure, another's warning or passing problem decides nothing.
         var isFail = verdict == Verdict.Fail;
         var problem = !isFail || End.Judgement.Verdict == Verdict.Fail ? End.Problem : null;
-        var weakness = isFail ? null : End.Weakness;
+        var difference = isFail ? null : End.Difference;
         var finding = !isFail || Worst?.Severity == Severity.Error ? Worst : null;
-        return Frameworks.Describe(verdict, (problem ?? weakness)?.Framework, finding?.Framework);
+        return Frameworks.Describe(verdict, (problem ?? difference)?.Framework, finding?.Framework);
     }
 
     /// <summary>The calm time runs from the last change, and from the action's last effect.
@@ -502,29 +511,46 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return Durations.Max(ofJudge, simulator.Options.Design.CalmTime - sinceLastEffect);
     }
 
-    /// <summary>Extra story lines: the health probe's output, and the assumption on which a failing
-    /// verdict rests.</summary>
-    private IEnumerable<StoryStep> NotesOf(StoryRecovery recovery, bool isBad, TimeSpan after)
+    /// <summary>The steps that explain the story, such as the health probe's output.</summary>
+    private IEnumerable<StoryStep> NotesOf(StoryRecovery recovery, bool isBad)
     {
-        var (verdict, problem, doubt) = recovery.Judgement;
+        var (_, problem, doubt) = recovery.Judgement;
         var showsOutput = isBad || doubt?.Kind is DoubtKind.UnhealthyBefore or DoubtKind.NoProbe;
         foreach (var text in showsOutput ? problem?.Output ?? [] : [])
         {
             var clipped = StorySteps.ClipOutput($"probe: {text}");
+            var after = (_probeFailedAt ?? head.Time) - head.Time;
             yield return new(after, StoryStepKind.Output, clipped, IsCaused: false);
         }
 
         if (isBad && LackBefore > 0 && problem is { Kind: ProblemKind.WorkMissing })
         {
             var text = $"{Counts.Of(LackBefore, "task")} had been missing before this action";
-            yield return new(after, StoryStepKind.Cluster, text, IsCaused: false);
+            yield return new(TimeSpan.Zero, StoryStepKind.Cluster, text, IsCaused: false);
         }
 
         if (Note is not null)
         {
-            yield return new(after, StoryStepKind.Cluster, StorySteps.Keep(Note), IsCaused: false);
+            var text = StorySteps.Keep(Note);
+            yield return new(TimeSpan.Zero, StoryStepKind.Cluster, text, IsCaused: false);
         }
 
+        if (_twice is not null)
+        {
+            yield return _twice;
+        }
+
+        foreach (var (at, fact) in OfferEvidence.Explains(problem) ? Evidence?.Facts ?? [] : [])
+        {
+            var text = StorySteps.Keep(fact);
+            yield return new(at - head.Time, StoryStepKind.Evidence, text, IsCaused: false);
+        }
+    }
+
+    /// <summary>The assumption on which a failing verdict rests.</summary>
+    private IEnumerable<StoryStep> GuessesOf(StoryRecovery recovery, bool isBad, TimeSpan after)
+    {
+        var (verdict, problem, _) = recovery.Judgement;
         var isLasting = End.OpenProblem?.Length >= LastingProblem.LengthMin;
         var isBlamed = verdict == Verdict.Fail || (isBad && isLasting);
         foreach (var guess in JudgementText.GuessOf(isBlamed ? problem : null))
@@ -547,29 +573,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         return [.. open.Take(certain + 1).Select(task => task.Id.Value)];
     }
 
-    private void KeepLastOutput()
-    {
-        var after = simulator.Now - head.Time;
-        var process = simulator.Observers.Scheduler.View;
-        var lines = process?.LastLines ?? [];
-
-        // What the framework wrote before the action says nothing about its crash.
-        var later = (process?.Output ?? []).Where(line => line.At.LastEntry >= head.Sequence);
-        var recent = lines.Intersect(later.Select(line => line.Text)).ToList();
-        foreach (var line in recent is [] ? lines : lines.Where(recent.Contains))
-        {
-            var text = StorySteps.ClipOutput(line);
-            _output.Add(new StoryStep(after, StoryStepKind.Output, text, IsCaused: false));
-        }
-    }
-
     private static Judgement Shorten(Judgement judgement) => judgement.Problem is { } problem
         ? judgement with { Problem = problem.WithFirstTasks(NamesMax) }
         : judgement;
 
     /// <summary>What changes the snapshot of a story that is no longer recorded.</summary>
     private sealed record Pending(
-        string? Owed, string? Delay, PlannedStep? Planned, string? Countdown, Problem? Weakness);
+        string? Owed, string? Delay, PlannedStep? Planned, string? Countdown, Problem? Difference);
 
     private sealed record CachedView(ActionStory Story, Pending Pending);
 }

@@ -11,7 +11,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private bool _isHarmed;
 
-    // The worst of the judge's passes; it has no verdict before the first.
+    // The differences that count whatever follows, also those that an answer allows.
+    private List<Problem> _differences = [];
+
+    // The worst of the judge's passes, without their differences; open before the first.
     private Judgement _passed = Verdicts.Open;
     private bool _isRecoveryFirm;
 
@@ -44,8 +47,16 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <summary>The time of the last poll that found a problem.</summary>
     public Instant ProblemSeenAt { get; private set; }
 
-    /// <inheritdoc cref="Judgement.Weakness"/>
-    public Problem? Weakness => Retries.Revise(_passed.Weakness ?? Judgement.Weakness);
+    /// <inheritdoc cref="Judgement.Differences"/>
+    public IReadOnlyList<Problem> Differences => Verdicts.Merge(
+    [
+        .. _differences.Concat(Judgement.Differences)
+            .Select(one => Retries.Revise(one).WithAnswer(simulator.Options.Design))
+            .OfType<Problem>(),
+    ]);
+
+    /// <inheritdoc cref="Judgement.Difference"/>
+    public Problem? Difference => Differences is [var worst, ..] ? worst : null;
 
     public bool HasWeakPass => _passed.Verdict == Verdict.Weak;
 
@@ -88,12 +99,12 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public Instant? FirmRecovery => _isRecoveryFirm ? LastRecovery?.At : null;
 
     public TimeSpan? RecoveredAfter =>
-        Retries.FindEnd(Weakness, FirstRecovery?.At ?? FirmRecovery) - start;
+        Retries.FindEnd(Difference, FirstRecovery?.At ?? FirmRecovery) - start;
 
     /// <inheritdoc cref="ActionStory.TimeToRecover"/>
     public TimeSpan? TimeToRecover => cause.MayRepeat && Failures.Count > 1
         ? Failures.Longest
-        : (Failures.BackAt ?? Retries.FindEnd(Weakness, (FirstRecovery ?? LastRecovery)?.At))
+        : (Failures.BackAt ?? Retries.FindEnd(Difference, (FirstRecovery ?? LastRecovery)?.At))
             - (FailedAt ?? start);
 
     /// <summary>Whether the work that is missing is not that of this story's one failure.</summary>
@@ -120,6 +131,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <summary>Whether a cause that can hit again has done so once.</summary>
     public bool HasCountedFailures => Failures.Count > 0 && cause.MayRepeat;
 
+    private Judgement WorstPass => Verdicts.WithDifferences(
+        _passed.HasRecovered || Differences is [] ? _passed : Verdicts.Passed, Differences);
+
     private TimeSpan Prompt => Limits.Of(simulator.Options.Design).Prompt;
 
     /// <summary>Notes how far the story had got, since its export repeats both actions.</summary>
@@ -143,7 +157,23 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: false) : null;
     }
 
-    public void RuleOutPass() => _passed = Verdicts.Weaken(_passed, Weakness);
+    /// <summary>The next failure gets a new baseline, so this one's result so far is final.
+    /// </summary>
+    public void KeepResult(bool isLate)
+    {
+        _differences = Verdicts.Merge([.. _differences, .. Judgement.Differences]);
+        _passed = isLate ? Verdicts.Weaken(_passed) : _passed;
+    }
+
+    /// <summary>Fails the story if the user's answer forbids one of its differences.</summary>
+    public void OnAnswer()
+    {
+        if (Judgement.Verdict != Verdict.Fail
+            && Differences.FirstOrDefault(one => one.IsFinal) is { } forbidden)
+        {
+            Judgement = Recovery.Failed(forbidden).Judgement;
+        }
+    }
 
     /// <summary>A failure of the configuration comes after a calm time, perhaps long after the
     /// story's start.</summary>
@@ -196,14 +226,12 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         var hadProblem = Problem is not null;
         Judgement = judgement;
-        Failures.OnPoll(isSteady: Problem is null && Weakness is null);
+        Failures.OnPoll(isSteady: Problem is null && Difference is null);
         if (judgement.HasRecovered)
         {
-            // A daemon's message must not hide what the framework has done since.
-            var hasNews = _passed.Weakness is { Kind: ProblemKind.DaemonLostAgent }
-                && judgement.Weakness is not null;
-            var keepsOld = _passed.HasRecovered && !hasNews;
-            var worst = keepsOld ? Verdicts.Worst([_passed, judgement]) : judgement;
+            KeepResult(isLate: false);
+            var pass = Verdicts.WithoutDifferences(judgement);
+            var worst = _passed.HasRecovered ? Verdicts.Worst([_passed, pass]) : pass;
             _passed = worst with { Unverified = [.. worst.Unverified.Take(UnverifiedMax)] };
         }
 
@@ -221,9 +249,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
         _isHarmed = false;
         _blamedSince = null;
-        if (judgement.Weakness is not null)
+        if (judgement.Difference is not null)
         {
-            // The weakness has taken the place of the problem.
+            // The difference has taken the place of the problem.
             _blamedFor = TimeSpan.Zero;
         }
 
@@ -243,7 +271,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <param name="calmLeft">The time for which the framework must still stay steady.</param>
     public StoryFacts GatherFacts(
         bool isFollowed, PlannedStep? planned, bool copesWithRatio, TimeSpan calmLeft) =>
-        new(Retries.Revise(Judgement), Problem, Retries.Revise(_passed), cause.Miss)
+        new(Judgement with { Differences = Differences }, Problem, WorstPass, cause.Miss)
         {
             IsFollowed = isFollowed,
             CalmLeft = calmLeft,

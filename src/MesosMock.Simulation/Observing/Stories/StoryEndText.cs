@@ -54,11 +54,11 @@ internal sealed class StoryEndText(
         : null;
 
     /// <returns>Null if the framework has not been weak.</returns>
-    public string? DescribeWeakness()
+    public string? DescribeDifference()
     {
-        if (end.Weakness is { } weakness)
+        if (end.Difference is { } difference)
         {
-            return JudgementText.OfWeakness(weakness);
+            return JudgementText.Ask(difference);
         }
 
         return end.HasWeakPass ? JudgementText.Slow : null;
@@ -112,7 +112,7 @@ internal sealed class StoryEndText(
         line = line.With(end.JobReasons);
         var remark = facts is { Planned: { } planned, Missed: null } ? $"; {planned.Text}" : "";
         var text = line.Text + remark + JudgementText.NotVerified(recovery.Untested);
-        line = AddWeakness(line with { Text = text }, recovery.Judgement);
+        line = AddDifference(line with { Text = text }, recovery.Judgement);
         if (facts.Missed is not { } missed)
         {
             return line;
@@ -127,9 +127,9 @@ internal sealed class StoryEndText(
 
     private string SummarizeSoFar(StoryFacts facts)
     {
-        if (end.Weakness is { } weakness)
+        if (end.Difference is { } difference)
         {
-            return weakness.Text;
+            return difference.Text;
         }
 
         if (end.LastRecovery is null || end.TimeToRecover is not { } time)
@@ -179,18 +179,21 @@ internal sealed class StoryEndText(
         return line.Await(planned.Describe(simulator.Now), wait);
     }
 
-    private LastLine AddWeakness(LastLine line, Judgement pass)
+    private LastLine AddDifference(LastLine line, Judgement pass)
     {
-        if (pass.Verdict != Verdict.Weak)
+        if (!pass.IsRemarkable)
         {
             return line;
         }
 
-        if (pass.Weakness is { } weakness)
+        if (pass.Difference is { } difference)
         {
-            var text = JudgementText.OfWeakness(weakness);
+            var text = JudgementText.OfDifference(difference);
             var showsCount = cause.MayRepeat && end.Failures.Count > 1;
-            return new(showsCount ? $"{text}; {end.Failures.Text}" : text) { Summary = text };
+            return new(showsCount ? $"{text}; {end.Failures.Text}" : text)
+            {
+                Summary = JudgementText.Ask(difference),
+            };
         }
 
         var limit = SpanText.Tenths(Limits.TimeForPass(simulator.Options.Design));
@@ -221,7 +224,7 @@ internal sealed class StoryEndText(
             : "";
         var text = failures + missing + goesOn + JudgementText.NotVerified(pass.Unverified);
         var summary = end.Failures.Count > 0 ? end.Failures.Summary : "no harm";
-        return AddWeakness(new LastLine(text) { Summary = summary }.With(end.JobReasons), pass);
+        return AddDifference(new LastLine(text) { Summary = summary }.With(end.JobReasons), pass);
     }
 
     private LastLine DescribeFailures(Problem problem)
@@ -251,9 +254,9 @@ internal sealed class StoryEndText(
 
     private LastLine DescribeSteady(StoryState state, StoryFacts facts)
     {
-        if (end.Weakness is { } weakness && state != StoryState.Helped)
+        if (end.Difference is { } difference && state != StoryState.Helped)
         {
-            return new(weakness.Text);
+            return new(difference.Text);
         }
 
         if (end.LastRecovery is not { } recovery)

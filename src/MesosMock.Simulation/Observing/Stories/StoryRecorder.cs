@@ -109,10 +109,10 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private FailureProgress Progress => field ??= new(_stories.OfActions, simulator);
 
-    public Problem? FindWeakness(long after) => _stories.OfActions
+    public IEnumerable<Problem> FindDifferences(long after) => _stories.OfActions
         .Where(story => story.Head.Sequence > after)
-        .Select(story => story.End.Weakness)
-        .FirstOrDefault(one => one is { IsOfNumber: true } or { Kind: ProblemKind.CopyNotKilled });
+        .SelectMany(story => story.End.Differences)
+        .Where(difference => !difference.IsOnlySlow);
 
     /// <summary>Remembers the full length of the outages that are about to be shortened.</summary>
     public void BeforeShortening() => Progress.BeforeShortening();
@@ -386,8 +386,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         Polls.Ends.Update();
     }
 
-    /// <summary>Judges the open stories by the new expectation. A story that is over keeps its
-    /// verdict, but its test runs the tasks as they run now.</summary>
+    /// <summary>Judges the open stories by the new expectation. A story that is over follows an
+    /// answer to its question, and its test runs the tasks as they run now.</summary>
     public void OnExpectationChanged()
     {
         if (!_hasHadFailure)
@@ -395,7 +395,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             return;
         }
 
+        judges.OnExpectationChanged();
         PollJudges();
+        _stories.All.ForEach(story => story.End.OnAnswer());
         var work = judges.DescribeWork();
         _stories.All.ForEach(story => story.OnOtherWork(work));
     }

@@ -63,12 +63,15 @@ internal sealed class StorySteps(Instant start)
 
     public void Remove(StepText text) => _lines.RemoveAll(line => line.Text == text);
 
-    public List<StoryStep> ToList()
+    /// <param name="others">Steps that are kept elsewhere, since they change or go away. Each is
+    /// put after the steps up to its time.</param>
+    public List<StoryStep> ToList(IEnumerable<StoryStep> others)
     {
         var steps = _lines.ConvertAll(line =>
             new StoryStep(line.First - start, line.Text.Kind, line.ToText(), line.IsCaused)
             {
                 IsMinor = line.Text.IsMinor,
+                IsKill = line.Text.IsKill,
                 Finding = line.Text.Finding is var (title, message)
                     ? new(Keep(title), Keep(message))
                     : null,
@@ -79,6 +82,11 @@ internal sealed class StorySteps(Instant start)
             var after = steps[FirstLinesKept - 1].After;
             var gap = new StoryStep(after, StoryStepKind.Cluster, text, IsCaused: false);
             steps.Insert(FirstLinesKept, gap);
+        }
+
+        foreach (var other in others)
+        {
+            steps.Insert(steps.FindLastIndex(step => step.After <= other.After) + 1, other);
         }
 
         return steps;
@@ -211,6 +219,9 @@ internal sealed partial record StepText(
 
     public bool NamesTaskState { get; private init; }
 
+    /// <inheritdoc cref="StoryStep.IsKill"/>
+    public bool IsKill { get; private init; }
+
     /// <summary>Null unless the step tells of a lint finding.</summary>
     public StepFinding? Finding { get; private init; }
 
@@ -232,7 +243,8 @@ internal sealed partial record StepText(
                 Noun = "unknown task",
                 NeedsNoun = true,
             },
-            { CallType: CallType.Kill } => OfCall($"{who} sent KILL for", entry.Label),
+            { CallType: CallType.Kill } =>
+                OfCall($"{who} sent KILL for", entry.Label) with { IsKill = true },
             { CallType: CallType.Reconcile } =>
                 OfCall($"{who} sent RECONCILE") with { IsReconciliation = true },
             { CallType: CallType.Teardown or CallType.Shutdown or CallType.Subscribe } =>

@@ -51,9 +51,9 @@ internal sealed class StoryStops
         }
 
         var isLate = lasted >= _simulator.Observers.TimeLimits.OfStories.Prompt;
-        _atStop = new(stop, isCause ? end.Problem : null, end.Weakness, story.HasFailed)
+        _atStop = new(stop, isCause ? end.Problem : null, end.Difference, story.HasFailed)
         {
-            WasDebugged = isLate || end.Weakness is not null
+            WasDebugged = isLate || end.Difference is not null
                 || (isCause && _simulator.Observers.DebuggerStops.IsStanding),
         };
     }
@@ -75,7 +75,7 @@ internal sealed class StoryStops
 
         if (reason == StopReason.RestartAfterCrash)
         {
-            _atStop = new(stop, Problem: null, Weakness: null, story.HasFailed);
+            _atStop = new(stop, Problem: null, Difference: null, story.HasFailed);
         }
 
         if (_atStop is not { } before || before.Stop.Sequence != stop.Sequence)
@@ -120,18 +120,18 @@ internal sealed class StoryStops
             return judgement with { Problem = problem };
         }
 
-        if (_atStop is not { Weakness: { } weakness })
+        if (_atStop is not { Difference: { } difference })
         {
             return judgement;
         }
 
-        Cause = $"{weakness.Text}; then {_atStop.Stop.Framework} disconnected";
-        return Verdicts.Weaken(Verdicts.Open, weakness);
+        Cause = $"{difference.Text}; then {_atStop.Stop.Framework} disconnected";
+        return Verdicts.WithDifferences(Verdicts.Passed, [difference]);
     }
 
     /// <summary>Where the story stood at the newest stop.</summary>
     private sealed record StoryAtStop(
-        ManualStop Stop, Problem? Problem, Problem? Weakness, bool HadFailed)
+        ManualStop Stop, Problem? Problem, Problem? Difference, bool HadFailed)
     {
         /// <inheritdoc cref="ReturnFacts.WasDebugged"/>
         public bool WasDebugged { get; init; }

@@ -17,7 +17,13 @@ internal static class StoryVerdict
         if (circumstances.HasMistake)
         {
             var weighed = Verdicts.Weigh(recovery.Judgement, circumstances);
-            return new(weighed.Judgement, recovery) { HasMistake = true };
+
+            // A warning settles nothing while a problem runs towards its time limit.
+            var mayFail = weighed.Judgement.Verdict == Verdict.Weak
+                && facts is { IsFollowed: true, Lasting: null, Newest.Doubt: null }
+                && facts.Problem is { EndsByItself: false };
+            var judgement = mayFail ? recovery.Judgement : weighed.Judgement;
+            return new(judgement, recovery) { HasMistake = true };
         }
 
         return isCallOwed && recovery.IsOver
@@ -89,9 +95,7 @@ internal static class StoryVerdict
         {
             // A ratio goes on for ever, so its verdict is about the failures that are over.
             var passed = facts.WorstPass.HasRecovered ? facts.WorstPass : new(Verdict.Pass);
-            var weakness = passed.Weakness ?? facts.Newest.Weakness;
-            var weak = passed with { Verdict = Verdict.Weak, Weakness = weakness };
-            return new(StoryState.CopesWithRatio, weakness is null ? passed : weak);
+            return new(StoryState.CopesWithRatio, passed);
         }
 
         if (!facts.HasCountedFailures || facts.FrameworkEnd is not null)

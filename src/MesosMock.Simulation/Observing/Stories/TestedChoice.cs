@@ -86,7 +86,7 @@ internal sealed record TestedChoice(string? Name, IReadOnlyList<string> Others)
     /// </summary>
     private static IEnumerable<string> FindBlamed(ActionStory story)
     {
-        var problem = story.Judgement?.Problem ?? story.Judgement?.Weakness;
+        var problem = story.Judgement?.Problem ?? story.Judgement?.Difference;
         return story.Frameworks.Where(hit => hit.IsBlamed).Select(hit => hit.Name)
             .Append(story.Frameworks is [] ? problem?.Framework : null)
             .OfType<string>()

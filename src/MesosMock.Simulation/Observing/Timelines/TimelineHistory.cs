@@ -68,6 +68,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     public Timeline Read()
     {
         EndTurn();
+        _work.DropUntraced();
         Lane[] tasks = [.. _work.All];
         var living = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
             .Sum(framework => framework.TaskCounts.Living);

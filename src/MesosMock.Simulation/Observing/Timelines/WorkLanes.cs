@@ -67,7 +67,7 @@ internal sealed class WorkLanes(Simulator simulator)
         }
 
         var work = FindWork(task);
-        if (work is null && IsNotable(task, followsFailure))
+        if (work is null && IsNotable(task, followsFailure) && !LacksItsPast(task))
         {
             work = TryAddWork(task);
         }
@@ -119,6 +119,14 @@ internal sealed class WorkLanes(Simulator simulator)
         }
     }
 
+    /// <summary>Leaves out the work of which nobody knows whether it runs again.</summary>
+    public void DropUntraced()
+    {
+        var untraced = _services.Works.Concat(_jobs.Works).Where(
+            work => work.Newest is { IsUntraced: true } task && task.State != TaskState.Running);
+        untraced.ToList().ForEach(Drop);
+    }
+
     private static (FrameworkId, int) KeyOf(ClusterTask task) => (task.Framework.Id, task.Replica);
 
     private bool IsNotable(ClusterTask task, bool followsFailure) => task.State switch
@@ -129,6 +137,18 @@ internal sealed class WorkLanes(Simulator simulator)
         TaskState.Finished => simulator.Observers.IsService(task),
         _ => task.State == TaskState.Unreachable || task.State.IsTerminal(),
     };
+
+    /// <summary>Whether a task without a lane only continues a failure that was beyond the limits.
+    /// A row that lacks the failure would be untrue.</summary>
+    private bool LacksItsPast(ClusterTask task)
+    {
+        if (task.OverAt < simulator.Now)
+        {
+            return task.IsReplaced || task.IsKillAsked || task.DownSince is not null;
+        }
+
+        return task is { State: TaskState.Running, Replaces: not null };
+    }
 
     private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
 
@@ -213,6 +233,7 @@ internal sealed class WorkLanes(Simulator simulator)
 
         if (place < 0)
         {
+            work.Newest = task;
             Add(changed, work);
         }
         else
@@ -232,6 +253,12 @@ internal sealed class WorkLanes(Simulator simulator)
             IsService = work.IsService,
             LaunchedAt = launchedAt,
         };
+        if (task.OverAt < simulator.Now)
+        {
+            // Its earlier loss was not recorded, so it must not seem to have run all the time.
+            return lane;
+        }
+
         var starting = EnumNames<TaskState>.Name(TaskState.Starting);
         lane.Stretches.Add(new(launchedAt, Phase.Changing, starting));
         if (task.RanAt is not { } ranAt)
@@ -261,10 +288,14 @@ internal sealed class WorkLanes(Simulator simulator)
         while (pool.Tasks > TasksMax)
         {
             var oldest = pool.Works.Where(other => other != work).Take(CandidatesMax).ToList();
-            var dropped = oldest.Find(other => !other.IsOpen) ?? oldest[0];
-            dropped.Lanes.ForEach(NoteDropped);
-            Remove(dropped);
+            Drop(oldest.Find(other => !other.IsOpen) ?? oldest[0]);
         }
+    }
+
+    private void Drop(Work work)
+    {
+        work.Lanes.ForEach(NoteDropped);
+        Remove(work);
     }
 
     private void NoteDropped(Lane lane) =>
@@ -295,6 +326,9 @@ internal sealed class WorkLanes(Simulator simulator)
         public bool IsService => isService;
 
         public List<Lane> Lanes { get; } = [];
+
+        /// <summary>The task that has got a lane last; null before the first.</summary>
+        public ClusterTask? Newest { get; set; }
 
         public HashSet<(FrameworkId Framework, int Replica)> Keys { get; } = [];
 

@@ -55,8 +55,8 @@ internal sealed class SteadyCondition : StateCondition
             return Truth.Unknown;
         }
 
-        WhyNot = Judgement.HasRecovered ? null : DescribeFailure();
-        return ToTruth(Judgement.HasRecovered);
+        WhyNot = Judgement.IsSuccess ? null : DescribeFailure();
+        return ToTruth(Judgement.IsSuccess);
     }
 
     private void Decide(Simulator simulator)
@@ -69,7 +69,8 @@ internal sealed class SteadyCondition : StateCondition
         // failure stays one, even if the next test's framework is steady by now.
         var newest = observers.Awaited.History.Last;
         var isPartOfWait = Question.IsOperand;
-        var hasFailedForGood = Judgement.Verdict == Verdict.Fail && !isPartOfWait;
+        var hasFailedForGood = !isPartOfWait
+            && (Judgement.Verdict == Verdict.Fail || (Judgement.IsAsked && _decision.IsFinal));
         if (ReferenceEquals(newest, _decidedAt) || hasFailedForGood)
         {
             return;
@@ -80,7 +81,7 @@ internal sealed class SteadyCondition : StateCondition
         if (_decision.IsFinal && !isPartOfWait)
         {
             observers.Awaited.JudgedUpTo = simulator.Journal.Last;
-            if (Judgement.Verdict == Verdict.Weak)
+            if (Judgement.Difference is not null)
             {
                 observers.Awaited.Judge?.Jobs.EndQueue();
             }
@@ -90,7 +91,7 @@ internal sealed class SteadyCondition : StateCondition
     private void TrackFailure(Simulator simulator)
     {
         var now = simulator.Observers.RealTime.Now;
-        var isOver = _decision.IsFinal && !Judgement.HasRecovered;
+        var isOver = _decision.IsFinal && !Judgement.IsSuccess;
         if (Judgement.Problem is { Kind: ProblemKind.NewId } && isOver && !HasFailed)
         {
             // Runs the linter soon: it can report the tasks left under the framework's old id as
@@ -101,7 +102,8 @@ internal sealed class SteadyCondition : StateCondition
         var hasFinding = LintError is not null
             || simulator.Observers.Awaited.History.Last?.LintError?.Entry > _asked?.LintAfter;
         _overAt = isOver ? _overAt ?? now : null;
-        HasFailed = now - _overAt >= (hasFinding ? ShortReportDelay : ReportDelay);
+        var explainsItself = hasFinding || Judgement.IsAsked;
+        HasFailed = now - _overAt >= (explainsItself ? ShortReportDelay : ReportDelay);
     }
 
     private string DescribeFailure()
@@ -109,6 +111,9 @@ internal sealed class SteadyCondition : StateCondition
         string?[] parts =
         [
             Judgement.Problem is { } problem ? $"not steady: {problem.Text}" : null,
+            Judgement is { IsAsked: true, Difference: { } asked }
+                ? $"unclear: {JudgementText.OfDifference(asked)}"
+                : null,
             Doubt is { } doubt ? $"unclear: {doubt.Text}" : null,
             LintError is { } error ? $"lint error {error.Rule}: {error.Message}" : null,
         ];

@@ -58,8 +58,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         {
             Summary = "framework disconnected",
         },
-        NoOfferCause.Suppressed =>
-            new("suppressed", $"{_name} has suppressed offers", "REVIVE ends that"),
+        NoOfferCause.Suppressed => OfSuppressed(role),
         NoOfferCause.TooLittleFree => OfTooLittle(),
         NoOfferCause.QuotaLimit => OfQuotaLimit(),
         NoOfferCause.QuotaGuarantee => OfQuotaGuarantee(),
@@ -67,6 +66,9 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         NoOfferCause.Unanswered => OfUnanswered(),
         _ => OfNextRun(decision.Resources),
     };
+
+    public static NoOfferWords OfSuppressed(RoleSubscription role) =>
+        new("suppressed", $"{OfferWords.NameOf(role)} has suppressed offers", "REVIVE ends that");
 
     /// <summary>Explains that the agent's resources are currently offered to another framework or
     /// role.</summary>

@@ -12,8 +12,17 @@ internal sealed class SavedSettings(string path)
     /// <summary>Updates the configuration's rows with the values that this mock saved to the file,
     /// and forgets those values.</summary>
     public IReadOnlyList<ConfigurationRow> ConsumeSavedValues(
-        IReadOnlyList<ConfigurationRow> rows) =>
-        [.. rows.Select(ConsumeSavedValue)];
+        IReadOnlyList<ConfigurationRow> rows)
+    {
+        var updated = rows.Select(ConsumeSavedValue).ToList();
+
+        // The key of an app has a row only while it is stated.
+        var added = _saved.Keys.Where(IsOfApp).Select(
+            key => ConsumeSavedValue(new(Section: "", key, Value: "", Source: path)));
+        var unstated = TomlText.Quote(FrameworkDesign.Unstated);
+
+        return [.. updated.Concat(added).Where(row => !IsOfApp(row.Path) || row.Value != unstated)];
+    }
 
     /// <summary>Writes the ratios, delays and switches that differ from the configuration
     /// file.</summary>
@@ -58,7 +67,7 @@ internal sealed class SavedSettings(string path)
             document = WithValue(document, key, value);
         }
 
-        Write(document, before, bytes, saved);
+        Write(WithRules(document, changes), before, bytes, saved);
     }
 
     private void Write(
@@ -78,6 +87,9 @@ internal sealed class SavedSettings(string path)
             _saved[key] = value;
         }
     }
+
+    private static bool IsOfApp(string key) =>
+        key.StartsWith($"{FrameworkDesign.Table}.{AppKey.Prefix}", StringComparison.Ordinal);
 
     private ConfigurationRow ConsumeSavedValue(ConfigurationRow row) =>
         _saved.TryRemove(row.Path, out var value) ? row with { Value = value } : row;
@@ -112,6 +124,20 @@ internal sealed class SavedSettings(string path)
             // An edit of the configuration file since startup may have put a value where a TOML
             // table belongs, or the reverse.
             throw new IOException($"{path}: there is no place for {key}; nothing is saved", error);
+        }
+    }
+
+    private TomlDocument WithRules(TomlDocument document, ExpectationChanges changes)
+    {
+        const string Key = ExpectationToml.RulesKey;
+        try
+        {
+            return ExpectationToml.WithRules(changes, document, Key);
+        }
+        catch (InvalidOperationException error)
+        {
+            // An edit since startup may have given that name to a value.
+            throw new IOException($"{path}: there is no place for {Key}; nothing is saved", error);
         }
     }
 

@@ -66,7 +66,8 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
             var known = CheckCatalogue.Find(check.Id);
             var play = new LivePlay(live, known, framework.Id, ShowProgress) { OnWait = ShowWait };
             var result = await play.RunAsync(token);
-            End(new(check.Id, result.Judgement, result.Sentence) { OwnSummary = result.Summary });
+            var sentence = result.WithQuestion(result.Sentence);
+            End(new(check.Id, result.Judgement, sentence) { OwnSummary = result.Summary });
         });
     }
 

@@ -98,7 +98,7 @@ internal sealed class PlayableCheck(GradePlan plan) : IPlayable
         if (result is { Facts: { } facts, Played: { } played } && !player.Shows(played.Scenario))
         {
             var shown = await fresh.PlayAsync(Check, facts);
-            if (shown.Verdict == result.Verdict)
+            if (shown.Verdict == result.Verdict && shown.IsAsked == result.IsAsked)
             {
                 result = shown;
             }
@@ -111,7 +111,8 @@ internal sealed class PlayableCheck(GradePlan plan) : IPlayable
         _facts = result.Facts;
         var sentence = result.Sentence.Length > 0 ? result.Sentence : CheckSentences.NoFinding;
         Played = result.Played;
-        return new PlayOutcome(Check.Id, result.Judgement, sentence + ofSecondRun)
+        return new PlayOutcome(
+            Check.Id, result.Judgement, result.WithQuestion(sentence + ofSecondRun))
         {
             OwnSummary = result.Summary + ofSecondRun,
         };

@@ -102,11 +102,15 @@ internal sealed class ResultsPage(RunResults results)
     {
         var evidence = result.HasGoneWrong ? result.Evidence : null;
         var story = result.Story;
-        return new(result.Name, result.Verdict, result.Word, result.Sentence)
+        var steps = (story?.Steps ?? []).Select(step => StoryText.LineOf(step).Text);
+
+        // Each answer gets a line of its own, for pasting.
+        var sentence = result.Answers is [] ? result.Sentence : result.Summary;
+        return new(result.Name, result.Verdict, result.Word, sentence)
         {
             Description = story?.Line ?? "",
             Duration = result.Duration,
-            Steps = [.. (story?.Steps ?? []).Select(step => StoryText.LineOf(step).Text)],
+            Steps = [.. steps, .. result.Answers],
             Timeline = evidence?.Timeline ?? Timeline.Empty,
             Output = evidence is null ? [] : [.. LinesOf(evidence)],
             Scenario = evidence?.Scenario,

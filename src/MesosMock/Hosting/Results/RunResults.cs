@@ -48,6 +48,12 @@ internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
     /// <summary>What the page keeps of a test that has gone wrong; null for nothing.</summary>
     public FailureEvidence? Evidence { get; set; }
 
+    /// <summary>A line for each answer to its question; empty if it asks nothing.</summary>
+    public IReadOnlyList<string> Answers =>
+        Verdict == Verdict.Unclear && Story?.Judgement?.Question is { } question
+            ? JudgementText.AnswersOf(question)
+            : [];
+
     public string Word => VerdictWords.Of(Verdict);
 }
 
@@ -169,7 +175,7 @@ internal sealed class RunResults
             shown = [.. shown.Union(lastReplays)];
         }
 
-        lines.AddRange(shown.Select(result => $"{result.Word} {result.Name}: {result.Summary}"));
+        lines.AddRange(shown.SelectMany(LinesOf));
         foreach (var (cluster, jobs) in _jobs)
         {
             var text = JobsText.WithNames(jobs);
@@ -187,6 +193,10 @@ internal sealed class RunResults
 
         return lines.Select(SafeText.Of);
     }
+
+    private static IEnumerable<string> LinesOf(RunResult result) => result.Answers
+        .Select(answer => $"  {answer}")
+        .Prepend($"{result.Word} {result.Name}: {result.Summary}");
 
     private static Verdict VerdictOf(CheckState state) => state switch
     {
@@ -244,7 +254,8 @@ internal sealed class RunResults
         var story = CheckStory.Of(run, cluster.Stories);
         return new(InCluster(title), verdict, sentence)
         {
-            HasGoneWrong = verdict is Verdict.Fail or Verdict.Weak || hasProblem,
+            HasGoneWrong = verdict is Verdict.Fail or Verdict.Weak || hasProblem
+                || (verdict == Verdict.Unclear && failure?.Judgement?.Question is not null),
             Replayed = run.Entry.IsReplay ? run.Entry.Description : null,
             Summary = verdict == Verdict.Pass
                 ? CheckText.FindReasonOfPass(run) ?? CheckText.Survived

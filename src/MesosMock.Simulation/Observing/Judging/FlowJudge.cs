@@ -1,0 +1,113 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>Asks of a framework whose new jobs kept coming until a failure that they go on after
+/// it, and as many at a time. Another failure needs another instance.</summary>
+/// <param name="account">The framework's jobs.</param>
+/// <param name="pace">Their pace before the failure.</param>
+/// <param name="simulator">The cluster.</param>
+internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simulator)
+{
+    // When the framework had mended the failure's newest step; null until then.
+    private (Instant At, bool HadJobs)? _mended;
+    private TimeSpan _waited;
+    private bool _isProven;
+    private bool _isGivenUp;
+
+    /// <summary>Whether the verdict waits for further jobs.</summary>
+    public bool IsWaiting => _mended is not null && IsOpen;
+
+    /// <summary>Whether the jobs have yet to show if they go on.</summary>
+    public bool IsOpen => !_isProven && !_isGivenUp && Difference is null;
+
+    /// <summary>Whether a pass has not seen the jobs go on.</summary>
+    public bool IsUnverified => !_isProven && Difference is null;
+
+    /// <summary>How the flow differs from before; null for not at all, or not yet.</summary>
+    public Problem? Difference { get; private set; }
+
+    private TimeSpan Patience =>
+        pace.FindPatience(account.RunTime, simulator.Clock.Speed) / simulator.Clock.Speed;
+
+    /// <returns>Null if new jobs had no flow before a failure.</returns>
+    public static FlowJudge? Begin(JobAccount account, Simulator simulator)
+    {
+        var now = simulator.Now;
+        var pace = account.Flow.FindPace(until: now);
+
+        return pace is not null
+            && now - pace.BeganAt < pace.FindPatience(account.RunTime, simulator.Clock.Speed)
+            ? new(account, pace, simulator)
+            : null;
+    }
+
+    /// <summary>The failure has taken a step, so the jobs must go on after that, too.</summary>
+    public void OnStep()
+    {
+        _mended = null;
+        _waited = TimeSpan.Zero;
+        _isProven = false;
+        _isGivenUp = false;
+    }
+
+    public void OnHealthy() => _mended ??= (simulator.Now, account.RunningTasks > 0);
+
+    /// <param name="framework">The framework.</param>
+    /// <param name="design">What the user has stated.</param>
+    /// <param name="passed">The time since the last call in which the framework could act.</param>
+    public void Update(Framework framework, FrameworkDesign design, TimeSpan passed)
+    {
+        if (_mended is not var (since, hadJobs) || _isProven)
+        {
+            return;
+        }
+
+        var most = account.Flow.FindMostSince(since, needsFinish: hadJobs);
+        var app = account.Flow.AppOf(pace.Newest);
+        var mayRunLow = !(design.Of(app).ConstantFlow ?? design.Kind != FrameworkKind.Batch);
+        _isProven = mayRunLow || most >= pace.Level;
+        if (_isProven)
+        {
+            Difference = null;
+            return;
+        }
+
+        var limit = design.Timeout ?? Steadiness.RecoveryTimeout;
+        _waited += simulator.Observers.TimeLimits.AreOff ? TimeSpan.Zero : passed;
+        _isGivenUp |= Patience > limit + design.CalmTime;
+        if (!IsWaiting || _waited < Durations.Min(Patience, limit))
+        {
+            return;
+        }
+
+        // The mock may keep all jobs running, or have no room for more.
+        var isBusy = account.RunningTasks >= Math.Max(pace.Level, 1)
+            && !account.Flow.HasFinishSince(since);
+        _isGivenUp = isBusy || FindObstacle(framework, since) is not null;
+        Difference = _isGivenUp ? null : Describe(framework.Info.Name, app, most);
+    }
+
+    private Doubt? FindObstacle(Framework framework, Instant since)
+    {
+        var obstacles = new Obstacles(framework, simulator) { Since = since };
+        var sample = framework.ListedTasks.Where(task => task.Info.Name == pace.Newest).Take(1);
+        var tasks = new TaskSurvey(framework, simulator, isService: _ => false);
+
+        return obstacles.Find(new(ProblemKind.NoTask, framework.Info.Name), tasks, sample.ToList);
+    }
+
+    private Problem Describe(string framework, string app, int? most)
+    {
+        var silence = simulator.Now - (account.Flow.BeganAt ?? pace.BeganAt);
+        var problem = new Problem(ProblemKind.JobsStopped, framework)
+        {
+            App = app,
+            Found = silence.TotalSeconds,
+            Expected = pace.Usual.TotalSeconds,
+            Question = Questions.OfFlow(app),
+        };
+
+        return most is { } count && account.RunningTasks > 0
+            ? problem with { Kind = ProblemKind.FewerJobs, Found = count, Expected = pace.Level }
+            : problem;
+    }
+}

@@ -1,0 +1,116 @@
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>When a framework's newest jobs began and finished, and how many ran side by side. It
+/// holds facts, and no opinion.</summary>
+internal sealed class JobFlow
+{
+    /// <summary>A queue begins its next job this soon after one has finished. A filter may delay it
+    /// by 5 s.</summary>
+    public static readonly TimeSpan FollowingTime = TimeSpan.FromSeconds(7);
+
+    private const int EventsMax = 96;
+
+    // So many jobs that have begun after another had finished show a flow.
+    private const int LaterJobsMin = 2;
+
+    // So many names without a number in them show that each job has a name of its own.
+    private const int OwnNamesMin = 4;
+
+    // A queue that refills its places has most of them taken on average.
+    private const double EvenShare = 2.0 / 3;
+
+    private readonly Queue<FlowEvent> _events = new();
+    private bool _hasFinish;
+    private long _laterJobs;
+
+    /// <summary>Whether new jobs have kept following finished ones.</summary>
+    public bool HasFlowed => _laterJobs >= LaterJobsMin;
+
+    /// <summary>When the newest job began; null before the first.</summary>
+    public Instant? BeganAt { get; private set; }
+
+    /// <param name="at">The present.</param>
+    /// <param name="live">How many jobs run now.</param>
+    /// <param name="newJob">The name of the job that has begun; null for none.</param>
+    /// <param name="isFinish">Whether a job has finished.</param>
+    public void Add(Instant at, int live, string? newJob = null, bool isFinish = false)
+    {
+        _hasFinish |= isFinish;
+        _laterJobs += _hasFinish && newJob is not null ? 1 : 0;
+        BeganAt = newJob is null ? BeganAt : at;
+        _events.Enqueue(new(at, live, newJob, isFinish));
+        if (_events.Count > EventsMax)
+        {
+            _events.Dequeue();
+        }
+    }
+
+    /// <summary>The app that a statement about a job names: all, if each job has its own name.
+    /// </summary>
+    public string AppOf(string job)
+    {
+        var titles = _events.Select(one => one.NewJob).OfType<string>()
+            .Distinct()
+            .Select(WorkLikeness.TitleOf)
+            .ToList();
+        var title = WorkLikeness.TitleOf(job);
+        var isShared = titles.Count < OwnNamesMin || titles.Count(one => one == title) > 1;
+
+        return isShared ? title : AppDesign.All;
+    }
+
+    /// <returns>Null unless new jobs have kept coming until a moment.</returns>
+    public JobPace? FindPace(Instant until)
+    {
+        var events = _events.TakeWhile(one => one.At < until).ToList();
+        var begins = events.FindAll(one => one.NewJob is not null);
+        var later = events.SkipWhile(one => !one.IsFinish).Count(one => one.NewJob is not null);
+        if (later < LaterJobsMin || begins[^1].At == begins[0].At)
+        {
+            return null;
+        }
+
+        var span = begins[^1].At - begins[0].At;
+        var gap = begins.Zip(begins.Skip(1), (first, next) => next.At - first.At).Max();
+        var most = events.Max(one => one.Live);
+        var ends = events.Skip(1).Select(one => one.At).Append(until);
+        var work = events.Zip(ends, (one, end) => one.Live * (end - one.At).TotalSeconds).Sum();
+        var isRefilled = events.SkipWhile(one => !one.IsFinish).Any(one => one.Live == most);
+        var isEven = isRefilled && work >= EvenShare * most * (until - events[0].At).TotalSeconds;
+        var first = begins.Count - later;
+        var usual = first > 0 ? span / later : span / (later - 1);
+
+        return new(begins[^1].NewJob ?? "", begins[^1].At, usual, gap, isEven ? most : 0);
+    }
+
+    /// <summary>The most tasks that have run side by side since a new job has followed a finish
+    /// after a moment.</summary>
+    /// <param name="since">The moment.</param>
+    /// <param name="needsFinish">False if no job ran at that moment.</param>
+    /// <returns>Null if no new job has followed.</returns>
+    public int? FindMostSince(Instant since, bool needsFinish) => _events
+        .SkipWhile(one => one.At <= since || (needsFinish && !one.IsFinish))
+        .SkipWhile(one => one.NewJob is null)
+        .Max(one => (int?)one.Live);
+
+    public bool HasFinishSince(Instant since) => _events.Any(one => one.IsFinish && one.At > since);
+
+    private readonly record struct FlowEvent(Instant At, int Live, string? NewJob, bool IsFinish);
+}
+
+/// <summary>How new jobs have come, in the cluster's time.</summary>
+/// <param name="Newest">The name of the newest job.</param>
+/// <param name="BeganAt">When that began.</param>
+/// <param name="Usual">The average time from one job to the next.</param>
+/// <param name="Gap">The longest such time.</param>
+/// <param name="Level">How many jobs ran side by side; 0 unless that number was even.</param>
+internal sealed record JobPace(
+    string Newest, Instant BeganAt, TimeSpan Usual, TimeSpan Gap, int Level)
+{
+    /// <summary>After this time without a new job, the flow has stopped.</summary>
+    /// <param name="runTime">How long a job takes; null if that is not known.</param>
+    /// <param name="speed">The speed of the cluster's clock.</param>
+    public TimeSpan FindPatience(TimeSpan? runTime, double speed) =>
+        Durations.Max(Gap, runTime.GetValueOrDefault())
+            + Durations.Max(Gap, JobFlow.FollowingTime * speed);
+}

@@ -1,0 +1,441 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Simulation.Judging;
+
+/// <summary>What one framework has done with its services, beyond what the master's lists show. It
+/// holds facts, and no opinion. Nothing resets it; beyond its bound it says since when it knows
+/// all.</summary>
+internal sealed class ServiceAccount(Framework framework)
+{
+    /// <summary>The most kills of healthy tasks, and the most ended copies, that are kept.
+    /// </summary>
+    public const int FactsMax = 2_000;
+
+    // The most open copies that are searched for the one that a KILL ends.
+    private const int SearchedMax = 64;
+
+    private readonly Queue<ServiceKill> _kills = new();
+    private readonly Queue<ServiceCopy> _endedCopies = new();
+
+    // Each open copy stands here under both of its tasks.
+    private readonly Dictionary<ClusterTask, ServiceCopy> _openCopies = [];
+    private readonly Dictionary<string, List<ServiceCopy>> _returnsByApp = [];
+    private readonly Dictionary<string, Namesakes> _liveByName = [];
+    private readonly Dictionary<int, ClusterTask> _liveReplacements = [];
+    private Instant? _hitAt;
+    private Instant? _interruptedAt;
+    private Instant? _subscribedAt;
+    private long? _launchesAtHit;
+    private bool _hasFinishedJob;
+
+    /// <summary>The kills that no failure of the task explains, the oldest first.</summary>
+    public IEnumerable<ServiceKill> Kills => _kills;
+
+    /// <summary>The ended copies, and then the open ones.</summary>
+    public IEnumerable<ServiceCopy> Copies => _endedCopies.Concat(_openCopies.Values.Distinct());
+
+    /// <summary>How many tasks a failure has ended, or has given their framework a reason to kill.
+    /// </summary>
+    public long Hits { get; private set; }
+
+    /// <summary>When the newest fact happened that the bound has dropped; null for none.</summary>
+    public Instant? IncompleteUntil { get; private set; }
+
+    /// <summary>When the user's condition or probe last failed; null if never.</summary>
+    public Instant? UnhealthyAt { get; set; }
+
+    /// <summary>When the framework last launched a task that replaces none; null if never.
+    /// </summary>
+    public Instant? GrewAt { get; private set; }
+
+    public bool HasGrownAmidFailure { get; private set; }
+
+    /// <summary>The longest pause between two such launches that belong together.</summary>
+    public TimeSpan LongestPause { get; private set; }
+
+    /// <summary>How many offers it had declined at <see cref="GrewAt"/>.</summary>
+    public long DeclinedWhenGrown { get; private set; }
+
+    /// <summary>When it last lost a task or its stream; null if never.</summary>
+    public Instant? FailedAt => _hitAt > _interruptedAt ? _hitAt : _interruptedAt ?? _hitAt;
+
+    /// <summary>Whether a framework has a reason to replace a task that has not ended.</summary>
+    public static bool IsAtRisk(ClusterTask task)
+    {
+        var agent = task.Agent;
+        var isAgentAtRisk = agent.Outage is { Kind: not AgentOutageKind.Restarting }
+            || agent.IsPartitioned || agent.IsDeactivated || agent.Unavailability is not null;
+
+        return isAgentAtRisk || task.Healthy is false || EmulatedCheck.HasFailed(task);
+    }
+
+    /// <returns>Null unless a task is one of two that may do the same work.</returns>
+    public ServiceCopy? FindCopy(ClusterTask task) => _openCopies.GetValueOrDefault(task);
+
+    public void OnLaunch(ClusterTask task, Simulator simulator)
+    {
+        task.IsLaunchedAmidFailure = IsAmidFailure(simulator);
+        if (!MayBeService(task, simulator))
+        {
+            return;
+        }
+
+        var now = simulator.Now;
+        if (task.Replaces is null)
+        {
+            var pause = (now - GrewAt).GetValueOrDefault();
+            var isOneStart = pause < Steadiness.RecoveryTimeout * simulator.Clock.Speed;
+            LongestPause = isOneStart ? Durations.Max(LongestPause, pause) : TimeSpan.Zero;
+            HasGrownAmidFailure = task.IsLaunchedAmidFailure;
+            GrewAt = now;
+            DeclinedWhenGrown = framework.Metrics.OffersDeclined;
+        }
+
+        Leave(task);
+        if (_liveByName.TryGetValue(task.Info.Name, out var namesakes)
+            && namesakes is { Count: 1, Newest: { IsInServiceAccount: true } older }
+            && (task.Replaces is null || namesakes.Most == 1))
+        {
+            var back = FindCopy(older) is { IsReturn: true, Newer: null } copy ? copy : null;
+            var isAway =
+                older.Place != TaskPlace.Tracked || older.Agent.Status == AgentStatus.Awaited;
+            Close(older, isByKill: true, simulator);
+            Open(new(older, task, now)
+            {
+                IsReturn = back is not null || isAway || IsAtRisk(older),
+                HasOnlySeemedLost = back?.HasOnlySeemedLost ?? true,
+            });
+        }
+
+        Enter(task);
+    }
+
+    /// <summary>The master has listed a task, or has changed its state.</summary>
+    public void OnChanged(ClusterTask task, Simulator simulator)
+    {
+        _hasFinishedJob |= task is { State: TaskState.Finished, IsAccounted: true };
+        if (!Steadiness.IsLive(task))
+        {
+            OnOver(task, simulator);
+        }
+        else if (task is { IsInServiceAccount: false, IsKillAsked: false }
+            && MayBeService(task, simulator))
+        {
+            var isBack = task.OverAt is not null || task.IsReplaced;
+            if (isBack)
+            {
+                OnReturn(task, simulator.Now, isOnlyTold: false);
+            }
+
+            if (isBack || task.IsInherited || task.LaunchedAt < simulator.Now)
+            {
+                Enter(task);
+            }
+        }
+    }
+
+    /// <summary>A task has ended, or the master has lost it.</summary>
+    public void OnOver(ClusterTask task, Simulator simulator)
+    {
+        if (!task.IsInServiceAccount)
+        {
+            return;
+        }
+
+        Leave(task);
+        Close(task, isByKill: task.State == TaskState.Finished, simulator);
+        if (task is not { State: TaskState.Finished, IsAccounted: true })
+        {
+            OnHit(simulator.Now);
+        }
+    }
+
+    /// <summary>The framework is told that a task has failed, although that runs on.</summary>
+    public void OnToldFailure(TaskId id, Instant now)
+    {
+        if (framework.Tasks.Find(id) is { IsInServiceAccount: true } task
+            && !task.AgentState.IsTerminal() && task.Agent.IsReachable && FindCopy(task) is null)
+        {
+            OnHit(now);
+            OnReturn(task, now, isOnlyTold: true);
+        }
+    }
+
+    /// <summary>The first KILL for a task has come.</summary>
+    public void OnKill(ClusterTask task, Simulator simulator)
+    {
+        if (!task.IsInServiceAccount)
+        {
+            return;
+        }
+
+        var now = simulator.Now;
+        Leave(task);
+        var copy = FindCopy(task) is { } own && Explains(own, now, simulator)
+            ? own
+            : FindReturnOfApp(task, simulator);
+        Close(task, isByKill: true, simulator);
+        if (copy is { IsReturn: true })
+        {
+            Close(copy.Older, isByKill: true, simulator);
+        }
+        else if (IsAtRisk(task))
+        {
+            OnHit(now);
+        }
+        else if (!HasLostPodMember(task))
+        {
+            Keep(_kills, DescribeKill(task, copy, simulator), kill => kill.At);
+        }
+    }
+
+    /// <summary>A stream that follows a launch has ended an interruption.</summary>
+    public void OnSubscribed(Instant now)
+    {
+        if (framework is not { Launches: 0, Tasks.Count: 0 })
+        {
+            _subscribedAt = now;
+            _interruptedAt = now;
+        }
+    }
+
+    /// <summary>The agent of one of its tasks restarts.</summary>
+    public void OnAgentRestart(Instant now) => _interruptedAt = now;
+
+    /// <summary>When something last happened that is no reason to touch a task: a broken stream,
+    /// an agent's restart or a repeated update; null if never.</summary>
+    public Instant? FindInterruption(Simulator simulator) => simulator.Faults.Rules
+        .Where(rule => rule.Fault is UpdateDuplicate)
+        .Select(rule => rule.LastFiredAt)
+        .Append(_interruptedAt)
+        .Max();
+
+    /// <summary>Whether the framework may not know that a new task runs, since its stream has
+    /// broken or a fault has held up a message.</summary>
+    public bool MayBeUnawareOf(ClusterTask task, Simulator simulator) =>
+        _subscribedAt >= task.LaunchedAt || simulator.Faults.Rules.Any(
+            rule => rule.Fault is not UpdateDuplicate
+                && task.LaunchedAt - rule.LastFiredAt < Steadiness.RecoveryTimeout);
+
+    private static bool HasLostPodMember(ClusterTask task) =>
+        (task.Group ?? []).Any(member => member.OverAt is not null && !member.IsKillAsked);
+
+    private static TimeSpan ReactionTime(Simulator simulator) =>
+        Durations.Max(Steadiness.LearningTime, 2 * simulator.Options.Design.CalmTime)
+            * simulator.Clock.Speed;
+
+    /// <summary>A returned task without a replacement is like any other once its framework has
+    /// taken it back.</summary>
+    private bool Explains(ServiceCopy copy, Instant now, Simulator simulator) =>
+        copy.Newer is not null || copy.HasOnlySeemedLost
+        || now - copy.From < ReactionTime(simulator)
+        || (_subscribedAt > copy.From && now - _subscribedAt < ReactionTime(simulator))
+        || !simulator.Observers.TimeLimits.WereOnFor(ReactionTime(simulator));
+
+    /// <summary>A task with a run time may be a service until one such task has finished.</summary>
+    private bool MayBeService(ClusterTask task, Simulator simulator) =>
+        !_hasFinishedJob || simulator.Options.Design.Replicas is not null
+        || simulator.Observers.IsService(task);
+
+    /// <summary>A failure is over when its story and a test's wait have their verdicts. Without a
+    /// wait, it is over after the usual time limit.</summary>
+    private bool IsAmidFailure(Simulator simulator) => simulator.Observers.Failures.IsFollowing
+        || (simulator.Now - FailedAt < Steadiness.RecoveryTimeout * simulator.Clock.Speed
+            && !(simulator.Observers.Awaited.JudgedAt > FailedAt));
+
+    private ServiceKill DescribeKill(ClusterTask task, ServiceCopy? copy, Simulator simulator) =>
+        new(task, simulator.Now)
+        {
+            Copy = copy,
+            WasStuck = task.RanAt is null
+                && simulator.Now - task.LaunchedAt >= ReactionTime(simulator),
+            IsAmidFailure = IsAmidFailure(simulator),
+            FollowsHit = _launchesAtHit == framework.Launches
+                || simulator.Now - _hitAt < ReactionTime(simulator),
+            InterruptedAt = FindInterruption(simulator),
+            MayBeUnaware = MayBeUnawareOf(task, simulator),
+        };
+
+    /// <summary>Among equal tasks, the framework may kill any one for a task that has come back.
+    /// </summary>
+    private ServiceCopy? FindReturnOfApp(ClusterTask task, Simulator simulator) =>
+        _returnsByApp.Count == 0
+            ? null
+            : _returnsByApp.GetValueOrDefault(task.App)?.TakeLast(SearchedMax).LastOrDefault(
+                copy => copy.Older.Agent.IsReachable && Explains(copy, simulator.Now, simulator)
+                    && (framework.Succession.LastingSign != WorkSign.Name
+                        || copy.Older.Info.Name == task.Info.Name));
+
+    private void OnReturn(ClusterTask task, Instant now, bool isOnlyTold)
+    {
+        var replacement = _liveReplacements.GetValueOrDefault(task.Replica);
+        var isFree = replacement is not null && replacement != task;
+        Open(new(task, isFree ? replacement : null, now)
+        {
+            IsReturn = true,
+            HasOnlySeemedLost = isOnlyTold,
+        });
+    }
+
+    private void OnHit(Instant now)
+    {
+        Hits++;
+        _hitAt = now;
+        _launchesAtHit = framework.Launches;
+    }
+
+    private void Enter(ClusterTask task)
+    {
+        task.IsInServiceAccount = true;
+        var (count, most, _) = _liveByName.GetValueOrDefault(task.Info.Name);
+        _liveByName[task.Info.Name] = new(count + 1, Math.Max(most, count + 1), task);
+        if (task.Replaces is not null)
+        {
+            _liveReplacements.TryAdd(task.Replica, task);
+        }
+    }
+
+    private void Leave(ClusterTask task)
+    {
+        if (!task.IsInServiceAccount)
+        {
+            return;
+        }
+
+        task.IsInServiceAccount = false;
+        if (_liveByName.Remove(task.Info.Name, out var namesakes) && namesakes.Count > 1)
+        {
+            var other = namesakes.Newest == task ? FindCopy(task)?.OtherThan(task) : null;
+            _liveByName[task.Info.Name] = new(
+                namesakes.Count - 1,
+                other is null ? namesakes.Most : namesakes.Count - 1,
+                other ?? namesakes.Newest);
+        }
+
+        if (_liveReplacements.GetValueOrDefault(task.Replica) == task)
+        {
+            _liveReplacements.Remove(task.Replica);
+        }
+    }
+
+    private void Open(ServiceCopy copy)
+    {
+        _openCopies[copy.Older] = copy;
+        if (copy.Newer is { } newer)
+        {
+            _openCopies.TryAdd(newer, copy);
+        }
+
+        if (copy.IsReturn)
+        {
+            _returnsByApp.TryAdd(copy.Older.App, []);
+            _returnsByApp[copy.Older.App].Add(copy);
+        }
+    }
+
+    private void Close(ClusterTask task, bool isByKill, Simulator simulator)
+    {
+        if (_openCopies.Count == 0 || !_openCopies.Remove(task, out var copy))
+        {
+            return;
+        }
+
+        var other = copy.OtherThan(task);
+        if (other is not null && FindCopy(other) == copy)
+        {
+            _openCopies.Remove(other);
+        }
+
+        if (_returnsByApp.TryGetValue(copy.Older.App, out var returns)
+            && returns.Remove(copy) && returns is [])
+        {
+            _returnsByApp.Remove(copy.Older.App);
+        }
+
+        // A framework can kill a copy only while it is subscribed, and not in a debugger.
+        Instant?[] starts = [copy.From, _subscribedAt, simulator.Observers.TimeLimits.OnAt];
+        var length = framework.CanAnswer ? simulator.Now - starts.Max() : TimeSpan.Zero;
+        copy.Length = length / Math.Max(1, simulator.Clock.Speed);
+        copy.IsEndedByKill = isByKill;
+        var isRoutine = copy.IsReturn
+            ? isByKill && copy.Length < ServiceCopy.KillTime
+            : copy.Newer is { IsLaunchedAmidFailure: false };
+        if (copy.Newer is not null && !isRoutine)
+        {
+            Keep(_endedCopies, copy, ended => ended.From);
+        }
+    }
+
+    private void Keep<T>(Queue<T> facts, T fact, Func<T, Instant> timeOf)
+    {
+        facts.Enqueue(fact);
+        if (facts.Count > FactsMax)
+        {
+            Instant?[] times = [IncompleteUntil, timeOf(facts.Dequeue())];
+            IncompleteUntil = times.Max();
+        }
+    }
+
+    /// <summary>The live tasks of one name, and the most that it has had beside copies.</summary>
+    private readonly record struct Namesakes(int Count, int Most, ClusterTask Newest);
+}
+
+/// <summary>A framework has killed a task that no failure had touched.</summary>
+internal sealed record ServiceKill(ClusterTask Task, Instant At)
+{
+    /// <summary>The task with its namesake, if the KILL has ended their overlap; else null.
+    /// </summary>
+    public ServiceCopy? Copy { get; init; }
+
+    /// <summary>Whether the task had been starting for long.</summary>
+    public bool WasStuck { get; init; }
+
+    public bool IsAmidFailure { get; init; }
+
+    /// <summary>Whether another task had just been hit, or no launch had followed that yet.
+    /// </summary>
+    public bool FollowsHit { get; init; }
+
+    /// <inheritdoc cref="ServiceAccount.FindInterruption"/>
+    public Instant? InterruptedAt { get; init; }
+
+    /// <inheritdoc cref="ServiceAccount.MayBeUnawareOf"/>
+    public bool MayBeUnaware { get; init; }
+}
+
+/// <summary>Two live tasks with one name, or a task that has come back and its replacement.
+/// </summary>
+/// <param name="older">The task that was launched first.</param>
+/// <param name="newer">Null for a task that has come back before it was replaced.</param>
+/// <param name="from">Since when both are live.</param>
+internal sealed class ServiceCopy(ClusterTask older, ClusterTask? newer, Instant from)
+{
+    /// <summary>Even a framework that kills a copy at once needs a moment for that.</summary>
+    public static readonly TimeSpan KillTime = TimeSpan.FromSeconds(2);
+
+    public ClusterTask Older => older;
+
+    public ClusterTask? Newer => newer;
+
+    public Instant From => from;
+
+    /// <summary>Whether the framework had a reason to think that the older task was lost.</summary>
+    public bool IsReturn { get; init; }
+
+    /// <summary>Whether the older task has not come back: it is at risk, its agent is away, or an
+    /// update about it was not true.</summary>
+    public bool HasOnlySeemedLost { get; init; }
+
+    /// <summary>Whether its app has had too many tasks while both ran. That shows a copy where no
+    /// sign links the two.</summary>
+    public bool WasSurplus { get; set; }
+
+    /// <summary>The time in which the framework could have ended the copy; null while both
+    /// tasks are live.</summary>
+    public TimeSpan? Length { get; set; }
+
+    /// <summary>Whether a KILL or a finish has ended it, and no failure.</summary>
+    public bool IsEndedByKill { get; set; }
+
+    public ClusterTask? OtherThan(ClusterTask task) => task == older ? newer : older;
+}
