@@ -120,8 +120,7 @@ internal sealed class SeenBugs
     /// <summary>Whether a story was weak, which fails a scenario only with <c>--fail-on</c>.
     /// </summary>
     public bool HasWeakness => _findings.Any(finding => finding.Severity == Severity.Warning)
-        || _written.Any(step => step.Story
-            is { Verdict: Verdict.Weak } or { Judgement.Problem.AtWorst.IsOfNumber: true });
+        || _written.Any(step => step.Story?.Verdict == Verdict.Weak);
 
     /// <summary>Whether the framework showed a bug before the first action.</summary>
     public bool IsFoundAtStart => FirstPause != default;

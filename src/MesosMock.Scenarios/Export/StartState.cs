@@ -1,3 +1,5 @@
+using MesosMock.Protocol.V1;
+
 namespace MesosMock.Scenarios.Export;
 
 /// <summary>What the exported stories have recorded of the framework's work before their failures.
@@ -92,10 +94,21 @@ internal sealed class StartState
         return services - fresh;
     }
 
-    private static bool IsOfNewNumber(ActionStory story) => story.Judgement
-        is { Question: not null }
-        or { Difference.IsOfNumber: true }
-        or { Problem.AtWorst.IsOfNumber: true };
+    private static bool IsOfNewNumber(ActionStory story) => story.Judgement is { } judgement
+        && (judgement is { Question: not null } or { Problem.AtWorst.IsOfNumber: true }
+            || judgement.Differences.Any(difference => difference.IsOfNumber)
+            || MayLoseDaemon(story));
+
+    /// <summary>Whether an app with one task on each agent has lost an agent, and the story has
+    /// not shown whether the framework replaces that task.</summary>
+    private static bool MayLoseDaemon(ActionStory story) =>
+        story.Work is { HasAppOnEachAgent: true } && story.Judgement?.Problem switch
+        {
+            { Kind: ProblemKind.AgentAway } => true,
+            { Damage: Damage.Dead } => story.Told.Any(told => told.State is TaskState.Lost
+                or TaskState.Unreachable or TaskState.Gone or TaskState.GoneByOperator),
+            _ => false,
+        };
 
     private void ReadWork(List<ActionStory> stories, ActionStory main, SeenWork work)
     {

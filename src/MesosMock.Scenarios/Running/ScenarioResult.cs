@@ -174,7 +174,7 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
     /// <summary>A verdict for people. Format 1 of the JSON report has only one word for both kinds
     /// of an unclear verdict.</summary>
     public static string WordOf(Judgement judgement) =>
-        judgement.IsAsked ? CheckResult.Unclear : WordOf(judgement.Verdict);
+        judgement.IsAsked ? TextTypes.WordOf(Verdict.Unclear) : WordOf(judgement.Verdict);
 
     public static string WordOf(Verdict verdict) => verdict switch
     {

@@ -181,7 +181,7 @@ internal sealed class Watch(
         if (decision is { Judgement.Doubt: null, LintError: null }
             && FindOpenDifferences(run.Subject) is [_, ..] differences)
         {
-            var asked = Verdicts.WithDifferences(new(Verdict.Pass), differences);
+            var asked = Verdicts.WithDifferences(StepVerdict.Done, differences);
             ConcludeMet(decision with { Judgement = asked }, question.Limits, run);
             return true;
         }

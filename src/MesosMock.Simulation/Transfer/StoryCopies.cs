@@ -72,6 +72,7 @@ internal static class StoryCopies
         HasFinishedJob = codec.Flag(source?.HasFinishedJob),
         IsFollowedByOtherWork = codec.Flag(source?.IsFollowedByOtherWork),
         KeepsNoTasks = codec.Flag(source?.KeepsNoTasks),
+        HasAppOnEachAgent = codec.Flag(source?.HasAppOnEachAgent),
         HasJobRule = codec.Flag(source?.HasJobRule),
         CannotEnd = codec.Flag(source?.CannotEnd),
         IsProbed = codec.Flag(source?.IsProbed),

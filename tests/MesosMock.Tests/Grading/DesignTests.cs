@@ -120,8 +120,8 @@ public sealed class DesignTests
         var check = CheckCatalogue.Find("agent-returns") with { Steps = steps };
 
         var grade = await RunAsync(
-            Designs["daemon"] with { Bug = bug }, Answer(
-                "daemon", Full() with { Checks = [check] }));
+            Designs["daemon"] with { Bug = bug },
+            Answer("daemon", Full() with { Checks = [check] }));
 
         Assert.Equal(expected, grade.Checks[0].Word);
     }

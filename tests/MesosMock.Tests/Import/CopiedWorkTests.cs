@@ -9,7 +9,7 @@ namespace MesosMock.Tests.Import;
 /// and the state lacks their commands.</summary>
 public sealed class CopiedWorkTests
 {
-    private const string Uncertain = "Weak ReplacementUncertain";
+    private const string Uncertain = "Unclear VersionChanged";
     private const string Fails = "ctl tasks force task(db.1) FAILED; 5s pass";
     private const string Moves = "F on S1 reserve create:other launch:db.2:other";
 

@@ -144,6 +144,8 @@ internal sealed record SeenWork(
     /// <summary>Whether its tasks have never stayed the same, although none could finish.</summary>
     public bool KeepsNoTasks { get; init; }
 
+    public bool HasAppOnEachAgent { get; init; }
+
     /// <inheritdoc cref="ClusterOptions.HasJobRule"/>
     public bool HasJobRule { get; init; }
 

@@ -82,6 +82,7 @@ internal sealed class TaskSurvey
             Services = steady.Replicas,
             MayGrow = steady.Baseline.MayGrow || steady.Services.MayHaveOtherNumber,
             StartTime = time,
+            HasAppOnEachAgent = steady.Baseline.Apps.Any(app => app.IsOnEachAgent),
         };
     }
 
