@@ -273,7 +273,7 @@ internal sealed class CheckSession(ConsoleContext context)
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;
         var hasFailed = Current is { } run
             ? run.State is CheckState.Fail or CheckState.Weak || run.Entry.IsReplay
-            : newest is { Outcome: StoryOutcome.Failed } or { ShownVerdict: Verdict.Weak };
+            : newest is { Outcome: StoryOutcome.Failed } or { IsRemarkable: true };
         var hasCrashed = view.Scheduler is { State: SchedulerState.Exited, ExitCode: not 0 }
             && newest is not { HasAllowedExit: true };
         if (hasFailed || hasCrashed || AnswerKeys.FindNewest(context) is not null)

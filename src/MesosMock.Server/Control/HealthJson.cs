@@ -25,6 +25,9 @@ internal static class HealthJson
         json.WriteStrings("copies", health.Copies.Select(copy => copy.Task.Value));
         json.WriteString("jobs"u8, health.Jobs is { } jobs ? JobsText.Of(jobs) : null);
         json.WriteString("silence"u8, HealthText.SilenceWithActionOf(health));
+        json.WriteString("pace"u8, health.Pace is { } pace ? JobsText.Of(pace) : null);
+        json.WriteBoolean("jobs_stopped"u8, health.Pace is { IsWarning: true });
+        json.WriteBoolean("unclear"u8, health.IsUnclear);
     }
 
     private static double? SecondsOf(TimeSpan? span) =>

@@ -222,22 +222,27 @@ function healthRow() {
   const badge = element("span");
   const text = element("span");
   const jobs = element("span", "hint");
-  return [element("li", "", badge, name, text, jobs), line => {
-    setBadge(badge, toneOf(line.state), line.state);
+  const pace = element("span");
+  return [element("li", "", badge, name, text, jobs, pace), line => {
+    setBadge(badge, toneOf(line.state), line.unclear ? "unclear" : line.state);
     setText(name, line.name);
     setText(text, shorten(line.silence ? `${line.text}; ${line.silence}` : line.text));
 
     // The jobs of a single framework have their own panel.
     setText(jobs, latest.health.length > 1 ? line.jobs : "");
+    setText(pace, latest.health.length > 1 ? line.pace : "");
+    setClass(pace, line.jobs_stopped ? "warn" : "hint");
   }];
 }
 
-function showJobs({ jobs }) {
+function showJobs({ jobs, health }) {
+  const only = health.length === 1 ? health[0] : null;
   const listed = (jobs?.listed ?? []).map((job, place) => ({ ...job, place }));
   byId("jobs-panel").hidden = !jobs;
   byId("jobs-details").hidden = listed.length === 0;
-  setText(byId("jobs-line"), jobs?.text);
-  setClass(byId("jobs-line"), jobs?.lost > 0 || jobs?.twice > 0 ? "warn" : "");
+  setText(byId("jobs-line"), [jobs?.text, only?.pace].filter(Boolean).join("; "));
+  const isWarning = jobs?.lost > 0 || jobs?.twice > 0 || only?.jobs_stopped;
+  setClass(byId("jobs-line"), isWarning ? "warn" : "");
   showList(byId("jobs"), listed, job => job.place, jobRow);
 }
 

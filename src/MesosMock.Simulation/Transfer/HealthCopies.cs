@@ -27,6 +27,8 @@ internal static class HealthCopies
         DetectedAt = codec.NumberOrNull(source?.DetectedAt),
         Refusal = codec.PartOrNull(source?.Refusal, CopyRefusal),
         HasNeverCalled = codec.Flag(source?.HasNeverCalled),
+        Difference = codec.PartOrNull(source?.Difference, StoryCopies.CopyProblem),
+        Pace = codec.PartOrNull(source?.Pace, JobCopies.CopyPace),
     };
 
     public static FrameworkRefusal CopyRefusal(ViewCodec codec, FrameworkRefusal? source) => new(

@@ -18,6 +18,13 @@ internal static class JobCopies
         Waiting = codec.Number(source?.Waiting),
     };
 
+    public static PaceView CopyPace(ViewCodec codec, PaceView? source) => new(
+        codec.Number(source?.Usual))
+    {
+        StoppedFor = codec.NumberOrNull(source?.StoppedFor),
+        IsWarning = codec.Flag(source?.IsWarning),
+    };
+
     private static JobView CopyJob(ViewCodec codec, JobView? source) => new(
         codec.Text(source?.Name),
         codec.Number(source?.Fate),

@@ -17,7 +17,7 @@ internal static class WaitKeys
 
         var isOpen = story.Awaits is not null || StoryText.StateOf(story) == CheckState.Playing;
         if (context.IsReadOnly || context.View is not { } view || !isOpen || !story.HasFailure
-            || story.ShownVerdict is Verdict.Fail or Verdict.Weak)
+            || story.IsRemarkable)
         {
             return null;
         }

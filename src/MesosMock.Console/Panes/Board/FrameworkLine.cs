@@ -94,29 +94,37 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         var isRoutine = Health is { HasServices: false, Problem: not { Damage: Damage.Dead } }
             && State != HealthState.Failing && withSilence is null;
         var x = textStart - 1;
+        var jobsRoom = room - text.Columns - Gap.Length;
         if (beside is not null && isRoutine)
         {
-            x = DrawJobs(picture, beside, x, row) + 1;
+            x = DrawJobs(picture, DescribeJobs(beside, jobsRoom), x, row) + 1;
         }
 
-        x = DrawText(x);
         if (beside is not null && !isRoutine)
         {
-            x = DrawJobs(picture, beside, x + 1, row);
+            // The text makes room for the warning that the jobs have stopped.
+            var jobs = DescribeJobs(beside, jobsRoom);
+            var needsRoom = Health is { Pace.IsWarning: true } && withSilence is null;
+            x = DrawText(x, needsRoom ? row.Right - jobs.Columns - Gap.Length : row.Right);
+            x = DrawJobs(picture, jobs, x + 1, row);
+        }
+        else
+        {
+            x = DrawText(x, row.Right);
         }
 
         if (hasJobsRow && Jobs is { } below)
         {
-            DrawJobs(picture, below, textStart - 1, row with { Y = y + 1 });
+            DrawJobs(picture, DescribeJobs(below, room), textStart - 1, row with { Y = y + 1 });
         }
 
         var width = Math.Min(TrendWidthMax, row.Right - x - Gap.Length);
         return width >= TrendWidthMin ? new(row.Right - width, y, width, 1) : Rectangle.Empty;
 
         // Like the jobs, the text has a blank column before it.
-        int DrawText(int start)
+        int DrawText(int start, int right)
         {
-            var end = Math.Min(start + 1 + text.Columns, row.Right);
+            var end = Math.Min(start + 1 + text.Columns, Math.Max(start, right));
             picture.Put(start + 1, y, end - start - 1, text);
             return end;
         }
@@ -149,7 +157,8 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         }
 
         // A queue recovers all the time, so its account says more.
-        var isPlainQueue = hasJobsBeside && health is { HasServices: false, Problem: null };
+        var isPlainQueue = hasJobsBeside
+            && health is { HasServices: false, Problem: null, Difference: null };
         if (HealthText.DetectionOf(health, view.Now) is [var whole, var brief])
         {
             Add(tone, line.Columns + Gap.Length + whole.Length <= room ? whole : brief);
@@ -160,7 +169,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             line.Add(HealthText.OutlookOf(health));
         }
 
-        if (health is { Problem: null, Refusal: null } && !hasJobsBeside)
+        if (health is { Problem: null, Difference: null, Refusal: null } && !hasJobsBeside)
         {
             Add(Tone.Dim, HealthText.AssumptionOf(health, view));
         }
@@ -252,14 +261,17 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
     private bool IsTwiceWrong()
     {
         var problems = view.Stories
-            .Where(story => story.ShownVerdict is Verdict.Weak or Verdict.Fail)
-            .SelectMany(story => new[] { story.Judgement?.Problem, story.Judgement?.Difference });
+            .Where(story => story.IsRemarkable)
+            .Select(story => story.Judgement)
+            .OfType<Judgement>()
+            .SelectMany(judgement => judgement.Differences.Prepend(judgement.Problem));
         return problems.Any(one => one?.Damage == Damage.Twice && one.Framework == Health?.Name)
             || Health is null or { State: HealthState.Failing, Problem.Damage: Damage.Twice };
     }
 
-    /// <returns>The first free column.</returns>
-    private int DrawJobs(BoardPicture picture, JobsView jobs, int x, Rectangle row)
+    /// <summary>The counts, and as much as there is room for of the pace and the advice. A warning
+    /// that the jobs have stopped takes the room of the counts.</summary>
+    private ToneText DescribeJobs(JobsView jobs, int room)
     {
         const string Advice = $"; {JobsText.Advice}";
         var line = new TextLine();
@@ -268,16 +280,39 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             line.Add(isWarning ? Tone.Lost : Tone.Text, text);
         }
 
-        var room = row.Right - x - line.Columns - 1;
-        if (jobs.AreAlike && Advice.Length <= room)
-        {
-            line.Add(Tone.Dim, Advice);
-        }
+        var counts = line.Finish();
+        var paced = Health?.Pace is { } pace ? AddPace(counts, pace, room) : counts;
 
+        return jobs.AreAlike && paced.Columns + Advice.Length <= room
+            ? new TextLine().Add(paced).Add(Tone.Dim, Advice).Finish()
+            : paced;
+    }
+
+    private static ToneText AddPace(ToneText counts, PaceView pace, int room)
+    {
+        var whole = JobsText.Of(pace);
+        var brief = pace.StoppedFor is { } time ? JobsText.OfStop(time) : whole;
+        var tone = pace.IsWarning ? Tone.Lost : Tone.Text;
+        ToneText[] longestFirst =
+        [
+            new TextLine().Add(counts).Add(Tone.Text, "; ").Add(tone, whole).Finish(),
+            new TextLine().Add(counts).Add(Tone.Text, "; ").Add(tone, brief).Finish(),
+            pace.IsWarning
+                ? new TextLine().Add(Tone.Text, "jobs: ").Add(tone, brief).Finish()
+                : counts,
+        ];
+
+        return longestFirst.FirstOrDefault(text => text.Columns <= room, longestFirst[^1]);
+    }
+
+    /// <returns>The first free column.</returns>
+    private int DrawJobs(BoardPicture picture, ToneText line, int x, Rectangle row)
+    {
         var width = Math.Min(line.Columns + 1, row.Right - x);
         if (width > BeforeName)
         {
-            picture.Put(new BoardSpot(new(BoardKind.Jobs, id.Value), x, row.Y, width, row), line);
+            var spot = new BoardSpot(new(BoardKind.Jobs, id.Value), x, row.Y, width, row);
+            picture.Put(spot, new TextLine().Add(line));
         }
 
         return x + width;

@@ -41,7 +41,7 @@ internal static class DifferenceText
             ProblemKind.JobAbandoned =>
                 $"{problem.Framework} killed {tasks} when it came back, and did not run it again",
             ProblemKind.JobsStopped => $"no new job has begun for {Time(problem.Found)}; "
-                + $"before, one every {Time(problem.Expected)}",
+                + $"before, {JobsText.OfPace(TimeSpan.FromSeconds(problem.Expected))}",
             ProblemKind.FewerJobs =>
                 $"{problem.Framework} runs {Counts.Of((int)problem.Found, "job")} at a time; "
                 + $"before, {problem.Expected:N0}",

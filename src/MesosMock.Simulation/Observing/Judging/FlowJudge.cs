@@ -40,6 +40,10 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
             : null;
     }
 
+    /// <summary>Whether a statement allows an app's new jobs to stop.</summary>
+    public static bool MayRunLow(FrameworkDesign design, string app) =>
+        !(design.Of(app).ConstantFlow ?? design.Kind != FrameworkKind.Batch);
+
     /// <summary>The failure has taken a step, so the jobs must go on after that, too.</summary>
     public void OnStep()
     {
@@ -63,8 +67,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
 
         var most = account.Flow.FindMostSince(since, needsFinish: hadJobs);
         var app = account.Flow.AppOf(pace.Newest);
-        var mayRunLow = !(design.Of(app).ConstantFlow ?? design.Kind != FrameworkKind.Batch);
-        _isProven = mayRunLow || most >= pace.Level;
+        _isProven = MayRunLow(design, app) || most >= pace.Level;
         if (_isProven)
         {
             Difference = null;

@@ -22,6 +22,10 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     /// <summary>Why the framework is not steady, or how it has gone; null for neither.</summary>
     public Problem? Problem { get; init; }
 
+    /// <summary>How it still differs from before the newest story's failure, perhaps by design;
+    /// null for not at all, and while it has a problem.</summary>
+    public Problem? Difference { get; init; }
+
     /// <summary>Why it is not to blame for the problem; null if it is.</summary>
     public Doubt? Doubt { get; init; }
 
@@ -44,6 +48,10 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
 
     /// <summary>Its jobs; null if it has had none.</summary>
     public JobsView? Jobs { get; init; }
+
+    /// <summary>How its new jobs come; null unless they have had a flow, and once it has gone.
+    /// </summary>
+    public PaceView? Pace { get; init; }
 
     /// <summary>How many of its tasks have ever failed or were lost.</summary>
     public long Failures { get; init; }
@@ -72,6 +80,9 @@ internal sealed record FrameworkHealth(FrameworkId Id, string Name, HealthState 
     public bool HasNeverCalled { get; init; }
 
     public bool HasServices => Running > 0 || Expected > 0;
+
+    /// <summary>Whether it has a difference that the user has not answered for.</summary>
+    public bool IsUnclear => Difference is { IsFinal: false };
 }
 
 /// <summary>The states of a framework's health, the worst last. The control API shows the names.
@@ -82,7 +93,8 @@ internal enum HealthState
     Gone,
     Steady,
 
-    /// <summary>The framework has a problem, and may still pass, or is not to blame.</summary>
+    /// <summary>The framework has a problem or a difference, and may still pass, or is not to blame.
+    /// </summary>
     Recovering,
 
     /// <summary>The framework's problem is permanent, or has lasted too long for a pass, or the

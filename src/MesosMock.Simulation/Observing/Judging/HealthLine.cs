@@ -16,6 +16,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     // After this time the line asks whether a silent framework is in a debugger.
     private static readonly TimeSpan SilenceMin = TimeSpan.FromSeconds(5);
 
+    private readonly AskedDifferences _asked = new(simulator);
+
     // The judge of a failed story. If web-1 was never replaced, the next story expects only the two
     // tasks that are left. This judge still expects three, so the line keeps saying "web-1
     // missing".
@@ -93,8 +95,10 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             _failed ??= judge;
         }
 
+        _asked.OnStoryPoll(judgement, Framework);
+
         // The line goes on showing an unhealthy task, and so sees when that really recovers.
-        if (judgement.IsAsked && judge.Unhealthy is null)
+        if (_asked.PreventsPass && judge.Unhealthy is null)
         {
             _trouble?.GiveUp();
         }
@@ -123,6 +127,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             PollOwnJudge(isTested, isSmall);
         }
 
+        _asked.Poll(Framework);
         Follow(simulator.Now);
     }
 
@@ -206,10 +211,12 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return health with { State = HealthState.Gone, Problem = end };
         }
 
-        health = WithSilence(health, problem);
+        health = WithSilence(health, problem) with { Pace = DescribePace(judge) };
         if (problem is null)
         {
-            return health with { RecoveredIn = FindRecoveryTime() };
+            return _asked.PreventsPass
+                ? _asked.AddTo(health)
+                : health with { RecoveredIn = FindRecoveryTime() };
         }
 
         var stories = simulator.Observers.Stories;
@@ -229,6 +236,28 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             Since = _trouble?.ProblemSince ?? simulator.Now,
             TimeLeft = timeLeft,
             IsRoutine = stories.KeepsFailing && IsRoutine(timeLeft),
+        };
+    }
+
+    private PaceView? DescribePace(Judge judge)
+    {
+        var account = judge.Jobs.Account;
+        if (judge.HasEnded || Framework.UnregisteredAt is not null
+            || account.Flow.FindPace(until: simulator.Now) is not { } pace)
+        {
+            return null;
+        }
+
+        var pause = simulator.Now - (account.Flow.BeganAt ?? pace.BeganAt);
+        if (pause < pace.FindPatience(account.RunTime, simulator.Clock.Speed))
+        {
+            return new(pace.Usual);
+        }
+
+        return new(pace.Usual)
+        {
+            StoppedFor = TimeSpan.FromSeconds(Math.Floor(pause.TotalSeconds)),
+            IsWarning = !FlowJudge.MayRunLow(judge.Design, account.Flow.AppOf(pace.Newest)),
         };
     }
 
@@ -470,7 +499,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var mistakes = simulator.Observers.Stories.Drafts
             .Select(story => story.FindMistakeOf(Framework.Info.Name));
         return !problem.EndsByItself
-            && (judge == _failed || mistakes.Max() >= _trouble?.ProblemSince);
+            && (judge == _failed || _asked.HasFailed || mistakes.Max() >= _trouble?.ProblemSince);
     }
 
     private bool IsPastPass(Problem problem, JobJudge jobs)

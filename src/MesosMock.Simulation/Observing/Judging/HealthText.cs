@@ -86,9 +86,19 @@ internal static class HealthText
         _ => $"{health.Running:N0}/{health.Expected:N0} services",
     };
 
-    /// <summary>The problem and its age, or the last recovery; null for neither.</summary>
+    /// <summary>The problem and its age, a difference, or the last recovery; null for none.
+    /// </summary>
     public static string? NewsOf(FrameworkHealth health, Instant now)
     {
+        if (health.Difference is { } difference)
+        {
+            // The line of the jobs has the times.
+            var fact = difference.Kind == ProblemKind.JobsStopped
+                ? "its jobs have stopped"
+                : difference.Text;
+            return health.IsUnclear ? $"{VerdictWords.Of(Verdict.Unclear)}: {fact}" : fact;
+        }
+
         if (health.Problem is not { } problem)
         {
             return health.RecoveredIn is { } time ? $"recovered in {SpanText.Tenths(time)}" : null;

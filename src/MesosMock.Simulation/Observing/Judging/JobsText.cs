@@ -13,6 +13,9 @@ internal static class JobsText
 
     private const int NamesMax = 3;
 
+    // A shorter time between two jobs would read as "0 s".
+    private static readonly TimeSpan PaceMin = TimeSpan.FromSeconds(0.1);
+
     /// <summary>Such as <c>jobs: 41 finished, 3 retried, 1 lost</c>, without what is 0.</summary>
     public static string Of(JobsView jobs)
     {
@@ -45,6 +48,18 @@ internal static class JobsText
         static (string, bool)[] PartOf(long count, string words, bool isWarning) =>
             count > 0 ? [(", ", false), ($"{count:N0} {words}", isWarning)] : [];
     }
+
+    /// <summary>Such as <c>none for 5 min; before, one every 4 s</c>.</summary>
+    public static string Of(PaceView pace) => pace.StoppedFor is { } time
+        ? $"{OfStop(time)}; before, {OfPace(pace.Usual)}"
+        : OfPace(pace.Usual);
+
+    public static string OfStop(TimeSpan time) => $"none for {SpanText.Rough(time)}";
+
+    /// <summary>Such as <c>one every 4 s</c>.</summary>
+    public static string OfPace(TimeSpan usual) => usual >= PaceMin
+        ? $"one every {SpanText.Rough(usual)}"
+        : "over 10 a second";
 
     /// <summary>The line, and the names of a few lost or repeated jobs.</summary>
     public static string WithNames(JobsView jobs) => Of(jobs)

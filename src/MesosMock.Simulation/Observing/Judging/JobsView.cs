@@ -52,6 +52,18 @@ internal sealed record JobsView(long Finished, long Retried, long Lost, long Twi
     public long Overdue => Lost - Waiting;
 }
 
+/// <summary>How a framework's new jobs come, in the cluster's time.</summary>
+/// <param name="Usual">The average time from one new job to the next.</param>
+internal sealed record PaceView(TimeSpan Usual)
+{
+    /// <summary>The whole seconds since the newest job began; null unless that is unusually long.
+    /// </summary>
+    public TimeSpan? StoppedFor { get; init; }
+
+    /// <summary>Whether the jobs have stopped, and no statement allows that.</summary>
+    public bool IsWarning { get; init; }
+}
+
 /// <param name="Name">The name of the job's tasks, or their id if other jobs have that name.
 /// </param>
 /// <param name="Fate">What has become of the job.</param>

@@ -33,7 +33,7 @@ internal sealed class Trouble(Instant began)
         || _lostJob is { IsLost: true, Account.AreAlike: false }
         || _isGivenUp;
 
-    /// <summary>A story's verdict is weak, and the judge's suspicion is still there.</summary>
+    /// <summary>A story's verdict is unclear, and the judge's suspicion is still there.</summary>
     public void GiveUp() => _isGivenUp = true;
 
     public void Add(Problem problem, Judge judge, bool isHarm, Instant changedAt)

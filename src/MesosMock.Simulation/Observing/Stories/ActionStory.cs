@@ -168,6 +168,11 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
         var verdict => verdict,
     };
 
+    /// <summary>Whether people see that the framework has failed, was weak, or has done what may be
+    /// a bug or its design.</summary>
+    public bool IsRemarkable => ShownVerdict is Verdict.Fail or Verdict.Weak
+        || (ShownVerdict == Verdict.Unclear && Judgement?.Difference is { IsOnlySlow: false });
+
     /// <summary>Whether the framework has a problem that is more than the usual gap after one of
     /// many failures.</summary>
     public bool IsDisturbed => Outcome == StoryOutcome.Disturbed && VerdictSoFar is null;

@@ -27,7 +27,8 @@ internal sealed record ClusterResults(
 /// <param name="Sentence">The reason for the verdict.</param>
 internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
 {
-    /// <summary>Whether the framework has failed, was weak, or had a problem at the end.</summary>
+    /// <summary>Whether the framework has failed, was weak, differs from before the failure, or had
+    /// a problem at the end.</summary>
     public bool HasGoneWrong { get; init; }
 
     /// <summary>The title of the story that it plays again; null unless it is a replay.</summary>
@@ -232,8 +233,8 @@ internal sealed class RunResults
         var sentence = story.VerdictSoFar is null ? story.End : story.Summary;
         return new(InCluster($"#{story.Sequence} {story.Title}"), verdict, sentence)
         {
-            HasGoneWrong = story.VerdictSoFar is { } soFar
-                ? soFar == Verdict.Weak
+            HasGoneWrong = story.VerdictSoFar is not null
+                ? story.IsRemarkable
                 : verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story),
             Summary = story.Summary,
             Story = story,
@@ -255,7 +256,7 @@ internal sealed class RunResults
         return new(InCluster(title), verdict, sentence)
         {
             HasGoneWrong = verdict is Verdict.Fail or Verdict.Weak || hasProblem
-                || (verdict == Verdict.Unclear && failure?.Judgement?.Question is not null),
+                || (verdict == Verdict.Unclear && failure is { Judgement.IsAsked: true }),
             Replayed = run.Entry.IsReplay ? run.Entry.Description : null,
             Summary = verdict == Verdict.Pass
                 ? CheckText.FindReasonOfPass(run) ?? CheckText.Survived
