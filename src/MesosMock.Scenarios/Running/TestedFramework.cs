@@ -255,8 +255,11 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     public void MarkStart(string line)
     {
         // A scenario that has not waited for steady is judged like a story, by the present tasks.
-        var isFirstFailure = line != Step.Work && !IsDisturbed && !Assumptions.KnowsEndOfFailure;
-        if (isFirstFailure && IsLearning)
+        // So is each later failure, if the earlier ones have left nothing to report.
+        var isLikeStory = line != Step.Work && !Assumptions.KnowsEndOfFailure;
+        var isAsBefore = !IsFailureUnderWay && _judge
+            is { Steady: not null, Problem: null, Differences: [], Evidence.OfLastPass: [] };
+        if (isLikeStory && (IsDisturbed ? isAsBefore : IsLearning))
         {
             _judge?.AssumeBaseline(learnsWork: true);
         }

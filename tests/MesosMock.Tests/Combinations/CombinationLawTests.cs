@@ -62,7 +62,7 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
         "Unclear Unclear",
         "Story Nothing 4; Replicas 13 KeepsCopy 0; 25 Ratio 0 1, 1 ShortPartition 0 1")]
     [InlineData(
-        "Unclear Unclear Unclear",
+        "Unclear Unclear Fail",
         "Story Nothing 4; ShrinkingPool 35 KeepsCopy 0; "
             + "25 Ratio 0 1, 28 Fail 0 2, 27 ShortPartition 0 0")]
 
@@ -75,7 +75,7 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
 
     // A ratio's first hit comes after the crash.
     [InlineData(
-        "Fail Fail Open",
+        "Fail Fail Fail",
         "Story Nothing 4; Queue 26 Crashes 8; 25 Ratio 0 0, 0 Partition 0 0, 1 Ratio 0 1")]
 
     // A daemon.
@@ -118,7 +118,7 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
         "Unclear Unclear Unclear",
         "Story Nothing 4; Upgrade 18 None 0; 25 Fail 0 0, 7 Fail 0 0, 3 Fail 0 0")]
     [InlineData("Pass", "Story Slack 4; Upgrade 18 None 0; 25 Ratio 0 0")]
-    [InlineData("Pass", "HastyScenario Nothing 4; Upgrade 25 None 0; 25 Partition 0 0")]
+    [InlineData("Unclear", "HastyScenario Nothing 4; Upgrade 25 None 0; 25 Partition 0 0")]
     [InlineData(
         "Unclear",
         "Scenario Replicas 4; Upgrade 19 None 0; 25 Fail 0 0, 14 Ratio 0 0, 1 Restart 0 0")]

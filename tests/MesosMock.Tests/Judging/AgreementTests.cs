@@ -72,7 +72,7 @@ public sealed partial class AgreementTests
             new(Bug.KeepsReplacedTasks, Return, "Fail WorkTwice") { Lasts = 21 },
         ["it waits for a dead agent"] = new(Bug.WaitsForUnreachable, Kill, "Fail WorkMissing"),
         ["it waits for the return"] =
-            new(Bug.WaitsForUnreachable, $"{Cut} --detect 1s --return-after 50s", "Weak")
+            new(Bug.WaitsForUnreachable, $"{Cut} --detect 1s --return-after 50s", "Unclear")
             {
                 Lasts = 51,
             },

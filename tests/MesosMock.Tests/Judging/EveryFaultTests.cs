@@ -103,7 +103,7 @@ public sealed class EveryFaultTests
         new("update.after-terminal", Trigger.TaskFails, PassesOnceHealed,
             Bug.CrashesAtUpdateAfterEnd, StaysAway),
         new("update.duplicate", Trigger.TaskFails, PassesOnceHealed,
-            Bug.CountsEachFailedUpdate, "Fail HealthyTaskKilled"),
+            Bug.CountsEachFailedUpdate, "Unclear FaultActive, Unclear"),
         new("update.lost", Trigger.TaskFails, "Unclear FaultActive, Weak",
             Bug.IgnoresOldUpdates, LosesWorkOnceHealed),
         new("update.rare-states --max 1 states=dropped", Trigger.None, Passes,

@@ -53,7 +53,7 @@ public sealed class JobVerdictTests
                 RunTime = 40,
             },
         ["its jobs are killed as strays"] =
-            new(new(JobHabit.KillsJobsWhenBack), Disconnect, "Unclear WorkMissing", Retries)
+            new(new(JobHabit.KillsJobsWhenBack), Disconnect, "Unclear JobAbandoned", Retries)
             {
                 RunTime = 40,
             },
@@ -110,7 +110,7 @@ public sealed class JobVerdictTests
         ["a speculative copy"] =
             new(new(JobHabit.Speculates), Fail, "Unclear HealthyTaskCopied", Once),
         ["a stage is computed again"] =
-            new(new(JobHabit.RecomputesStage), Kill, "Unclear JobRepeated", Once),
+            new(new(JobHabit.RecomputesStage), Kill, "Fail JobRepeated", Once),
         ["a batch framework ends"] = new(new() { Stages = [12] }, Fail, "Pass"),
         ["a batch framework drops its last jobs"] =
             new(Dropping with { Stages = [3] }, FailAll, "Fail") { RunTime = 40 },

@@ -97,7 +97,7 @@ public sealed class OwnClockLawTests
     [InlineData($"{Named}; wait 8; kill a", "Pass")]
     [InlineData($"{Named}; wait 8; fail a", Unkilled)]
     [InlineData($"{Named}; wait 8; kill d", "Pass")]
-    [InlineData($"{Named}; time speed 0.1; wait 8; fail a; time speed 1", "Pass")]
+    [InlineData($"{Named}; time speed 0.1; wait 8; fail a; time speed 1", Unkilled)]
     [InlineData($"{Ambiguous}; wait 8; fail web.1 web.2", Unkilled)]
     [InlineData($"{Ambiguous}; wait 8; kill web.1 web.2", "Pass")]
     [InlineData($"{Named}; wait 8; finish a", "Pass")]

@@ -104,11 +104,21 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
             HasStatedHealth = judge.HasStatedHealth,
             Running = tasks.Running,
         };
-        var view = new ServiceView(
-            judge.Design, judge.IsService, simulator.AgentTable.All, judge.TakesCensus);
-        Services.Update(tasks, view, rules, observers.TimeLimits.AreOff ? TimeSpan.Zero : passed);
+        var counted = observers.TimeLimits.AreOff ? TimeSpan.Zero : passed;
+        Services.Update(tasks, ViewOf(judge), rules, counted);
         HasChangedAtFailure =
             HasNewNumber && (HasChangedAtFailure || isDisturbed || observers.Failures.IsFollowing);
+    }
+
+    /// <summary>Tells the account of the copies that no poll has seen, lest the next baseline take
+    /// them as wanted.</summary>
+    public void NoteSurplus(Judge judge, TaskSurvey tasks)
+    {
+        if (Baseline.Account.HasOpenReturn)
+        {
+            var found = ServiceDifferences.Find(Baseline, Framework, tasks, ViewOf(judge));
+            Baseline.Account.OnSurplus(found.Returned);
+        }
     }
 
     /// <param name="tasks">The framework's present tasks.</param>
@@ -173,6 +183,9 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
 
             // A KILL for a job that had already failed does not excuse its retry.
             && !(task.IsKillAsked && (task.State == TaskState.Killed || isService(task))));
+
+    private ServiceView ViewOf(Judge judge) =>
+        new(judge.Design, judge.IsService, simulator.AgentTable.All, judge.TakesCensus);
 
     /// <summary>Whether more services may follow. A framework shows that its start is over when it
     /// has declined an offer, and has paused for longer than between its launches.</summary>

@@ -1,5 +1,3 @@
-using MesosMock.Protocol.V1;
-
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>The part of a <see cref="Judge"/> that is about jobs. It applies <see cref="JobRules"/>
@@ -119,8 +117,6 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         (_awaited is not null && Now < _watchesUntil) || Now < _awaitsExitUntil;
 
     private TimeSpan Now => simulator.Observers.RealTime.Now;
-
-    private string Name => presence.Framework.Info.Name;
 
     private TimeSpan Timeout => _design.Timeout ?? Steadiness.RecoveryTimeout;
 

@@ -223,6 +223,7 @@ internal sealed class Judge
         UpdateJobs(Refresh(HostFacts.Unknown), HostFacts.Unknown);
         _answers.Learn();
         earlier ??= Steady;
+        earlier?.NoteSurplus(this, _tasks);
         var steady = SetBaseline(learnsWork);
 
         steady.AssumeStart(earlier, _tasks, IsWorkStated);
@@ -454,8 +455,8 @@ internal sealed class Judge
             ?? (wasFlooding ? _calls.FindFlood(Name) : null)
             ?? (silence is { Damage: Damage.Dead } ? silence : null)
             ?? FindRecentChange(Design.CalmTime)
-            ?? silence
-            ?? _calls.FindFlood(Name);
+            ?? _calls.FindFlood(Name)
+            ?? silence;
     }
 
     private Problem? ExamineWork(ExpectedWork workload)

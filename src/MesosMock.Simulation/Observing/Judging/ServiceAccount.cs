@@ -34,6 +34,10 @@ internal sealed class ServiceAccount(Framework framework)
     /// <summary>The ended copies, and then the open ones.</summary>
     public IEnumerable<ServiceCopy> Copies => _endedCopies.Concat(_openCopies.Values.Distinct());
 
+    /// <summary>Whether a task has come back, and its framework has not answered that yet.
+    /// </summary>
+    public bool HasOpenReturn => _returnsByApp.Count > 0;
+
     /// <summary>How many tasks a failure has ended, or has given their framework a reason to kill.
     /// </summary>
     public long Hits { get; private set; }
@@ -96,9 +100,15 @@ internal sealed class ServiceAccount(Framework framework)
             && namesakes is { Count: 1, Newest: { IsInServiceAccount: true } older }
             && (task.Replaces is null || namesakes.Most == 1))
         {
-            var back = FindCopy(older) is { IsReturn: true, Newer: null } copy ? copy : null;
+            // A task with another name may have been taken for its replacement.
+            var back = FindCopy(older) is { IsReturn: true } copy
+                && copy.Newer?.Info.Name != task.Info.Name
+                    ? copy
+                    : null;
+
+            // A new master is silent about the tasks of an awaited agent, which is no loss.
             var isAway =
-                older.Place != TaskPlace.Tracked || older.Agent.Status == AgentStatus.Awaited;
+                older.Place != TaskPlace.Tracked && older.Agent.Status != AgentStatus.Awaited;
             Close(older, isByKill: true, simulator);
             Open(new(older, task, now)
             {
@@ -186,6 +196,15 @@ internal sealed class ServiceAccount(Framework framework)
         else if (!HasLostPodMember(task))
         {
             Keep(_kills, DescribeKill(task, copy, simulator), kill => kill.At);
+        }
+    }
+
+    /// <summary>The apps of some returned tasks have too many tasks.</summary>
+    public void OnSurplus(IEnumerable<ClusterTask> tasks)
+    {
+        foreach (var task in tasks)
+        {
+            FindCopy(task)?.WasSurplus = true;
         }
     }
 

@@ -117,6 +117,12 @@ internal sealed class ServiceDifferences
 
     public List<ServiceDifference> All { get; } = [];
 
+    /// <summary>The tasks of each pair of a returned task and its replacement that run as copies.
+    /// </summary>
+    public IEnumerable<ClusterTask> Returned => All
+        .Where(one => one.Kind == DifferenceKind.Twice && one.Tasks.Any(HasComeBack))
+        .SelectMany(twice => twice.Tasks);
+
     private ServiceAccount Account => _baseline.Account;
 
     private ILookup<int, ClusterTask> ByReplica =>

@@ -128,7 +128,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             _found = ServiceDifferences.Find(Baseline, Framework, tasks, view);
             _rulings = _found.All.ConvertAll(difference => (difference, rules.Rule(difference)));
             IsByNumber = !view.TakesCensus || _found.Apps.Any(IsOnlyCounted);
-            NoteSurplus();
+            Baseline.Account.OnSurplus(_found.Returned);
             FollowGrowth(tasks);
             _ruledFor = state;
         }
@@ -145,6 +145,10 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
 
     private Instant? SinceOf(ServiceDifference difference) => difference.Kind switch
     {
+        // The framework has killed a task that had come back, and has not replaced it.
+        DifferenceKind.Fewer
+            when difference.App is { Kills: [] } app && app.Lost.Count < app.Lack =>
+            _lasting.GetValueOrDefault((DifferenceKind.Fewer, app.Name))?.Since,
         DifferenceKind.Fewer => difference.Tasks.Min(task => task.OverAt ?? task.DownSince)
             ?? difference.App.Kills.Max(kill => (Instant?)kill.At),
         DifferenceKind.Twice => Baseline.Account.FindCopy(difference.Tasks[0])?.From
@@ -189,14 +193,6 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
         return apps.Sum(app => hasStatedHealth || open.Contains(app)
             ? Math.Max(app.Wanted.Least, Math.Min(app.Live.Count + app.Lack, app.Wanted.Most))
             : app.Live.Count);
-    }
-
-    private void NoteSurplus()
-    {
-        foreach (var task in Copies.SelectMany(tasks => tasks))
-        {
-            Baseline.Account.FindCopy(task)?.WasSurplus = true;
-        }
     }
 
     /// <summary>Once an app has grown as the table allows, it must keep its new tasks, too.
@@ -304,7 +300,12 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
 
         var live = _found!.Apps.FirstOrDefault(app => app.Name == before.App.Name)?.Live ?? [];
         var isReplaced = live.Exists(task => task.LaunchedAt > lasting.Since);
-        if (lasting.HasLasted && isReplaced && lasting.Ruling.Problem is { } asked)
+
+        // A task on an agent that has come back does not say whether the app could do without it.
+        var mayBeDaemon = lasting.Ruling.Problem is { Kind: ProblemKind.DaemonLostAgent }
+            && !live.Exists(task => task.LaunchedAt > lasting.Since
+                && before.App.Live.Exists(other => other != task && other.Agent == task.Agent));
+        if (lasting.HasLasted && isReplaced && !mayBeDaemon && lasting.Ruling.Problem is { } asked)
         {
             var late = asked with { Kind = ProblemKind.ReplacedLate, Question = null };
             lasting.Ruling = new(RulingKind.Slow, late with { Found = lasting.Time.TotalSeconds });

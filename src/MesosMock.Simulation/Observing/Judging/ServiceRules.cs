@@ -85,9 +85,7 @@ internal sealed record ServiceRules(
             Question = Questions.OfWait(app.Name, app.Wanted.Least),
         };
 
-        return stated.UnreachableWait is not null || Settings.HasRunUndisturbed
-            ? Ruling.Pass
-            : new(RulingKind.Unclear, wait);
+        return stated.UnreachableWait is null ? new(RulingKind.Unclear, wait) : Ruling.Pass;
     }
 
     private static bool MayHaveSeveral(AppState app, AppDesign stated) =>
@@ -227,8 +225,7 @@ internal sealed record ServiceRules(
         var mayBeStarting = !app.Before.HasOwnNames && Baseline.MayGrow;
         var isNextReplica = MayHaveSeveral(app, stated)
             || (mayBeStarting && (!isInterrupted || Baseline.Apps.Count == 1));
-        var mayBeUnaware = IsNew(older, newer.LaunchedAt)
-            && Account.MayBeUnawareOf(older, Simulator)
+        var mayBeUnaware = IsNew(older) && Account.MayBeUnawareOf(older, Simulator)
             && !(mayBeStarting && copied.Copy is { Length: null });
         if (!newer.IsLaunchedAmidFailure || isNextReplica || mayBeUnaware
             || MayRestart(app, stated))
@@ -381,7 +378,7 @@ internal sealed record ServiceRules(
     /// <summary>Whether another row, or Mesos's protocol, explains a kill.</summary>
     private bool IsExplained(ServiceKill kill, AppState app, AppDesign stated)
     {
-        var isStray = kill.WasStuck || (IsNew(kill.Task, kill.At) && kill.MayBeUnaware)
+        var isStray = kill.WasStuck || (IsNew(kill.Task) && kill.MayBeUnaware)
             || (Baseline.MayGrow && app.Before.Tasks is []);
         var isOfCopy = kill.Copy is { Newer.IsLaunchedAmidFailure: true } && app.Before.HasOwnNames
             && TaskVersion.AreSame(kill.Copy.Older, kill.Copy.Newer);
@@ -394,10 +391,9 @@ internal sealed record ServiceRules(
     private bool IsPrompt(ServiceKill kill) =>
         kill.Task.ReplacedAt - kill.At < Steadiness.LearningTime * Simulator.Clock.Speed;
 
-    /// <summary>Whether a task has not run through a calm time since the last failure.</summary>
-    private bool IsNew(ClusterTask task, Instant moment) => task.LaunchedAt >= Baseline.At
-        || (!Settings.HasRunUndisturbed
-            && moment - task.LaunchedAt < Design.CalmTime * Simulator.Clock.Speed);
+    /// <summary>Whether a task had not run yet at the baseline.</summary>
+    private bool IsNew(ClusterTask task) =>
+        task.LaunchedAt >= Baseline.At || !(task.RanAt <= Baseline.At);
 
     private static bool IsUpgraded(ServiceKill kill, AppState app) =>
         (app.Before.Upgrade is { } upgrade && (upgrade.IsOld(kill.Task) || !kill.Task.IsReplaced))

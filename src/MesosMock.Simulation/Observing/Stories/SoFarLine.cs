@@ -16,7 +16,7 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
     /// <param name="decision">The story's verdict at this moment.</param>
     /// <param name="facts">The facts behind it.</param>
     /// <param name="end">The story's count.</param>
-    /// <param name="weakness">The framework's weakness in words; null for none.</param>
+    /// <param name="difference">How the framework differs from before; null for none.</param>
     /// <param name="others">The failures of all stories; null unless some go on.</param>
     /// <returns>Null if the verdict of the moment is worth showing.</returns>
     public static SoFarLine? Find(

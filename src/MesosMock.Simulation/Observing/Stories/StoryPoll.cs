@@ -35,7 +35,6 @@ internal sealed class StoryPoll(KeptStories stories, Judges judges, Simulator si
             judgement = judgement with { TimeLeft = timeLeft };
             judgement = areSeveral ? ProblemOwners.Name(judgement) : judgement;
             story.End.NamesOwner |= areSeveral;
-            story.OnWork(work);
             if (all is [var tested, ..])
             {
                 story.OnJobs(tested.Jobs.Account);
@@ -44,6 +43,7 @@ internal sealed class StoryPoll(KeptStories stories, Judges judges, Simulator si
             story.End.WasAmidFailures |= IsAmidFailures(story);
             var running = LastLine.DescribeRunning(all.FindAll(frameworks.Includes), areSeveral);
             story.OnJudgement(judgement, changedAt, running, stories.Followed);
+            story.OnWork(work);
             if (story.IsDecidedBy(judgement))
             {
                 decided.Add(story);
