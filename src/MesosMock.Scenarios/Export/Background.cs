@@ -36,7 +36,10 @@ internal sealed class Background(ActionStory story, ClusterView view)
     public IEnumerable<StoryHit> FindNeeded(ActionStory source, IReadOnlySet<int> replicas)
     {
         var hits = source.Hits.Where(hit => !(hit.Time > story.EndedAt)).ToList();
-        if (!StoryChoice.HasGoneWrong(story) && !story.IsDisturbed)
+
+        // The ratio excuses a missing task for a while, although it may never run again.
+        var lacksTask = story is { EndedAt: null, OpenTasks: not [] };
+        if (!StoryChoice.HasGoneWrong(story) && !story.IsDisturbed && !lacksTask)
         {
             return hits.Where(IsAmidStory);
         }

@@ -205,6 +205,11 @@ internal sealed class RepeatedFailures
         }
 
         var design = _start.Expectation.ToDesign();
+        if (_start.IsAboutFlow && design.Kind == FrameworkKind.Batch)
+        {
+            // The jobs of a batch may end, so that guess would answer the story's question.
+            design = design with { Kind = options.Design.Kind };
+        }
 
         // A count of all tasks would answer a story's question, or contradict the user's answer.
         var mayCount = design.NeedsLearning() && !design.CountsAnApp() && !_start.HasNewNumber;

@@ -21,6 +21,7 @@ internal sealed class StartState
             ReadWork(withWork, first, work);
         }
 
+        IsAboutFlow = stories.Exists(IsOfFlow);
         if (FindMain(stories) is { } main)
         {
             ReadJobs(stories, main, hitsJob: stories.Exists(scope.HitsJob));
@@ -41,6 +42,9 @@ internal sealed class StartState
     /// <summary>Whether an app's number of tasks may change by design. A count of all tasks would
     /// answer a story's question, or contradict the answer, so the scenario learns it.</summary>
     public bool HasNewNumber { get; private set; }
+
+    /// <summary>Whether new jobs have stopped in a story, or have become fewer.</summary>
+    public bool IsAboutFlow { get; }
 
     /// <summary>Whether the scenario may wait for a steady framework before its first failure. Jobs
     /// may all be done by then.</summary>
@@ -93,6 +97,10 @@ internal sealed class StartState
 
         return services - fresh;
     }
+
+    private static bool IsOfFlow(ActionStory story) => story.Judgement is { } judgement
+        && judgement.Differences.Append(judgement.Problem)
+            .Any(problem => problem?.Kind is ProblemKind.JobsStopped or ProblemKind.FewerJobs);
 
     private static bool IsOfNewNumber(ActionStory story) => story.Judgement is { } judgement
         && (judgement is { Question: not null } or { Problem.AtWorst.IsOfNumber: true }

@@ -217,7 +217,10 @@ internal sealed class CombinationLaw
             _ when !answer.Hit[index] => Excuse.UncertainHit,
             _ when index == 0 && IsAllowed(member, after) => Excuse.Allowed,
             _ when isOnlyNumber && isAsBefore => Excuse.SameNumber,
-            _ when isStarting && !IsForbidden(index) => Excuse.Starting,
+
+            // No statement says how many jobs run at a time.
+            _ when isStarting && (member.Harm == Harm.LeaksSlot || !IsForbidden(index)) =>
+                Excuse.Starting,
             _ => null,
         };
     }

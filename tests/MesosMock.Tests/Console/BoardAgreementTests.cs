@@ -106,8 +106,18 @@ public sealed class BoardAgreementTests
     {
         var console = LoseAgentOfDaemon().Press(key).Wait(1);
 
-        Assert.Matches($@"{sign} \S+  {text}", console.Screen);
+        Assert.True(console.Screen.Contains($"{sign} flawed  {text}"), console.Screen);
         Assert.Null(LineOf(console).RecoveredIn);
+    }
+
+    [Fact]
+    public void A_statement_that_is_no_answer_leaves_the_line_unclear()
+    {
+        var console = LoseAgentOfDaemon();
+
+        console.Run.Act("expect set timeout=3m", 5);
+
+        Assert.True(LineOf(console).IsUnclear);
     }
 
     [Fact]

@@ -157,6 +157,8 @@ public sealed class TaskLabelTests : IDisposable
     [Fact]
     public void The_line_of_a_framework_names_its_missing_task()
     {
+        // Both apps have appeared during a story, so the line would ask whether they are meant.
+        Act("expect set apps.web.replicas=4 apps.api.replicas=1");
         Act($"tasks force task:{Webs[0]} FAILED");
         Advance();
 

@@ -37,13 +37,12 @@ public sealed class ExportTests
 
         Export();
 
-        const string Moment = "count(task(state=RUNNING)) >= 1 "
-            + "and count(task(web-1,state=RUNNING)) > 0 and acknowledged";
         Assert.Equal(
-            $$"""
+            """
             step = [
               { never = "lint(error)" },
-              { when = "{{Moment}}", within = "60s", do = "tasks force task(web-1) FAILED" },
+              { wait = "steady", within = "60s" },
+              { when = "acknowledged", do = "tasks force task(web-1) FAILED" },
               #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
               #   +10s told web: 1 task RUNNING: web-1.8

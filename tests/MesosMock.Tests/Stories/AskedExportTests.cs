@@ -18,6 +18,7 @@ public sealed class AskedExportTests
         ["deploys"] = new() { AddsAtFailure = _ => "db" },
         ["waits"] = new() { Patience = 200 },
         ["drops a job"] = new(Bug.DropsFailedWork, Purpose.Queue),
+        ["stops"] = new(Bug.StopsLaunchingAfterReconnect, Purpose.Queue),
     };
 
     [SampledTheory(1)]
@@ -27,6 +28,7 @@ public sealed class AskedExportTests
     [InlineData("daemon", Gone)]
     [InlineData("waits", $"{Cut} --detect 1s --return-after 60s")]
     [InlineData("drops a job", Fail)]
+    [InlineData("stops", "frameworks disconnect all")]
     [Trait(Tier.Name, Tier.Verdicts)]
     [Trait(Tier.Name, Tier.Fast)]
     public async Task An_export_asks_until_a_fix_or_an_answer(string design, string line)
@@ -73,7 +75,8 @@ public sealed class AskedExportTests
     {
         var run = Start(Frameworks["daemon"] with { Bug = Bug.CrashesAtSecondEnd });
         run.Act(Fail, 20);
-        var story = run.Act(Gone, 20);
+        run.Runner.ShowsProcess = true;
+        var story = run.Act(Gone, 150);
 
         var mended = await HandRun.PlayAsync(run.Export(), Frameworks["daemon"]);
 

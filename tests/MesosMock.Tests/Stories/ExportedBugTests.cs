@@ -81,10 +81,12 @@ public sealed class ExportedBugTests
             var run = new HandRun(bug);
             if (TryAll(run) is { } trial)
             {
+                var asks = run.Stories[^1].Judgement is { IsAsked: true };
                 var all = await FitToMendedAsync(run.Export());
-                var ofAll = await DescribeAllActionsAsync(all, bug);
+                var ofAll = await DescribeAllActionsAsync(all, bug, asks);
                 var text = await FitToMendedAsync(run.ExportFailed());
-                var note = await FailsAloneAsync(text, bug) ? "" : ", not alone";
+                var note = asks ? ", asks" : "";
+                note += await FailsAloneAsync(text, bug, asks) ? "" : ", not alone";
                 note += text == run.ExportFailed() ? "" : ", mended code is told other failures";
                 found.Add($"{bug}: {trial}{note}{ofAll}\n");
             }
@@ -127,9 +129,11 @@ public sealed class ExportedBugTests
         await AssertTellsApartAsync(text, Bug.NeverAcknowledges);
     }
 
-    /// <summary>Whether the command in the file's head exits with 1.</summary>
-    private static bool FailsByItsCommand(string text, ScenarioResult result) =>
+    /// <summary>Whether the command in the file's head exits with 1, or asks as its story does.
+    /// </summary>
+    private static bool FailsByItsCommand(string text, ScenarioResult result, bool asks = false) =>
         result.Verdict == Verdict.Fail
+        || (asks && result.Judgement.IsAsked)
         || (result.Verdict == Verdict.Weak && text.Contains(" --fail-on warning "));
 
     private static string WithoutTold(string text) =>
@@ -144,25 +148,25 @@ public sealed class ExportedBugTests
 
     /// <summary>A long export may fail the missing work more often than its story did.</summary>
     /// <returns>A note if that makes it unclear with the bug; empty if it fails.</returns>
-    private static async Task<string> DescribeAllActionsAsync(string text, Bug bug)
+    private static async Task<string> DescribeAllActionsAsync(string text, Bug bug, bool asks)
     {
         var flawed = await HandRun.PlayAsync(text, bug);
         var hasTooMuch = flawed.Match.Likeness == Likeness.TooMuch;
 
-        Assert.True(hasTooMuch || FailsByItsCommand(text, flawed), $"{bug}:\n{text}");
+        Assert.True(hasTooMuch || FailsByItsCommand(text, flawed, asks), $"{bug}:\n{text}");
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, Bug.None)).Verdict);
         return hasTooMuch ? ", all actions are unclear" : "";
     }
 
     /// <summary>Whether the scenario exported from a single story fails. Some bugs show only after
     /// earlier actions, and the file then warns of that.</summary>
-    private static async Task<bool> FailsAloneAsync(string text, Bug bug)
+    private static async Task<bool> FailsAloneAsync(string text, Bug bug, bool asks)
     {
         var mended = await HandRun.PlayAsync(text, Bug.None);
         var details = mended.AbortReason
             ?? string.Join("; ", mended.Steps.SelectMany(step => step.Details));
         Assert.True(mended.Verdict == Verdict.Pass, $"without {bug}: {details}\n{text}");
-        var hasFailed = FailsByItsCommand(text, await HandRun.PlayAsync(text, bug));
+        var hasFailed = FailsByItsCommand(text, await HandRun.PlayAsync(text, bug), asks);
         Assert.True(hasFailed || text.Contains("if it passes with the bug"), text);
         return hasFailed;
     }
@@ -181,7 +185,11 @@ public sealed class ExportedBugTests
             }
 
             bool IsWell() => run.Stories.Skip(count).All(
-                story => story.Outcome is StoryOutcome.Recovered or StoryOutcome.Unharmed
+                story => story is
+                    {
+                        Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed,
+                        Judgement.IsAsked: false,
+                    }
                     || story.Judgement?.Doubt?.Kind
                         is DoubtKind.TakenOver or DoubtKind.NotInjected);
             for (var waited = 0; waited < 150 && (waited < 15 || !IsWell()

@@ -81,7 +81,7 @@ public sealed class RestartLawTests
     {
         foreach (var bug in new[] { Bug.None, Bug.HasNoFailoverTimeout })
         {
-            var run = new HandRun(Forgetful with { Bug = bug, Design = design }, Options);
+            var run = new HandRun(Forgetful with { Bug = bug, Design = design }, OptionsOf(design));
             var before = run.Act(Fail, 10);
 
             Stop(run, down: 150, then: 10);
@@ -98,7 +98,7 @@ public sealed class RestartLawTests
     }
 
     [Fact]
-    public void A_weak_story_stays_weak_after_a_stop()
+    public void An_unclear_story_keeps_its_question_after_a_stop()
     {
         var run = new HandRun(new(Bug.DropsFailedWork, Purpose.Queue), Options);
         run.Act("expect set run_for=8s", 30);
@@ -112,7 +112,7 @@ public sealed class RestartLawTests
         run.Runner.Stop(isPause: false);
         var after = run.Wait(200);
 
-        Assert.True(after.Verdict == Verdict.Weak, after.End);
+        Assert.True(after.Judgement?.Question is not null, after.End);
         Assert.EndsWith("; then flawed disconnected", after.Summary);
         Assert.Equal(before.Judgement?.Difference?.Text, after.Judgement?.Difference?.Text);
     }
@@ -541,9 +541,15 @@ public sealed class RestartLawTests
             master, store.Id is null ? traits : traits with { WarmUp = 10_000 }, store),
     };
 
+    private static MasterServerOptions OptionsOf(Design design)
+    {
+        var stated = Options.Cluster.Design with { GangSize = design == Design.Gang ? 3 : null };
+        return Options with { Cluster = Options.Cluster with { Design = stated } };
+    }
+
     private static HandRun Play(FrameworkTraits traits, When moment)
     {
-        var run = new HandRun(traits, Options);
+        var run = new HandRun(traits, OptionsOf(traits.Design));
         switch (moment)
         {
             case When.Before:

@@ -221,6 +221,12 @@ public sealed class SharedAgentLawTests
         {
             var run = new HandRun(design.ToTraits(flaw, seed), options, from);
             run.Runner.ShowsProcess = true;
+            if (design is { Services: > 0, Stages: [_, _] })
+            {
+                // A framework that stays after its last job looks like a queue that has stopped.
+                run.Act("expect set apps.*.constant_flow=false", 0);
+            }
+
             if (earlier is not null)
             {
                 run.Act(earlier, 20);

@@ -163,7 +163,8 @@ public sealed class StoryComparisonTests
         var result = await HandRun.PlayAsync(text, traits);
 
         Assert.Matches("""after = "\d(\.\d)?s", when = .*tasks force""", text);
-        Assert.Equal(Verdict.Weak, result.Verdict);
+        Assert.Equal(ProblemKind.JobGivenUp, result.Judgement.Difference?.Kind);
+        Assert.Equal(Verdict.Unclear, result.Verdict);
     }
 
     [Fact]

@@ -1,103 +1,81 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>The differences that make the newest story about a framework unclear. The framework's
-/// line goes on showing one after the story's end, for as long as it is there.</summary>
-internal sealed class AskedDifferences(Simulator simulator)
+/// <summary>The differences that make the newest story about a framework unclear, or that fail it
+/// by the user's answer. The framework's line shows one for as long as it is there.</summary>
+/// <param name="Present">Those that are still there, with the numbers of this moment.</param>
+/// <param name="Since">When the story's action ran.</param>
+internal sealed record AskedDifferences(IReadOnlyList<Problem> Present, Instant Since)
 {
-    private List<Asked> _asked = [];
-
-    // Those that were still there at the last poll, with the numbers of that moment.
-    private List<Asked> _present = [];
-
-    /// <summary>Whether the story is unclear, or fails by the user's answer.</summary>
-    public bool PreventsPass => _asked.Exists(one => one.Difference.WithAnswer(Design) is not null);
-
     /// <summary>Whether the user's answer forbids a difference that is still there.</summary>
-    public bool HasFailed =>
-        _present.Exists(one => one.Difference.WithAnswer(Design) is { IsFinal: true });
+    public bool HasFailed => Present.Any(difference => difference.IsFinal);
 
-    private FrameworkDesign Design => simulator.Options.Design;
-
-    public void OnStoryPoll(Judgement judgement, Framework framework)
+    /// <returns>Null unless the newest story about the framework has such a difference.</returns>
+    public static AskedDifferences? Find(Framework framework, Simulator simulator)
     {
-        var before = _asked;
-        _asked = [.. judgement.Differences.Where(one => !one.IsOnlySlow).Select(Keep)];
-
-        Asked Keep(Problem difference)
+        var name = framework.Info.Name;
+        var story = simulator.Observers.Stories.Drafts.LastOrDefault(one => one.IsAbout(name));
+        var asked = story?.End.Differences.Where(one => !one.IsOnlySlow && one.Framework == name)
+            .ToList();
+        if (story is null || asked is null or [])
         {
-            var known = before.Find(one =>
-                one.Difference.Kind == difference.Kind && one.Difference.App == difference.App);
-
-            return known is null
-                ? new(difference, simulator.Now, framework.Launches)
-                : known with { Difference = difference };
+            return null;
         }
-    }
 
-    public void Poll(Framework framework) =>
-        _present = [.. _asked.Select(one => Follow(one, framework)).OfType<Asked>()];
+        var jobs = simulator.Observers.Jobs.Of(framework);
+        var seenAt = story.EndedAt ?? simulator.Now;
+        var present = asked.Select(difference => Follow(difference, seenAt, framework, jobs));
+
+        return new([.. present.OfType<Problem>()], story.Head.Time);
+    }
 
     /// <summary>Adds to the health of a framework without a problem how it still differs.</summary>
     public FrameworkHealth AddTo(FrameworkHealth health)
     {
-        foreach (var asked in _present)
+        if (Present is [])
         {
-            if (asked.Difference.WithAnswer(Design) is not { } difference)
-            {
-                continue;
-            }
-
-            return health with
-            {
-                State = HasFailed ? HealthState.Failing : HealthState.Recovering,
-                Difference = difference,
-                Expected = health.Expected + _present.Sum(LackOf),
-                Since = asked.Since,
-            };
+            return health;
         }
 
-        return health;
+        var lack = Present.Where(one => one.IsOfNumber).Sum(one => one.Expected - one.Found);
+
+        return health with
+        {
+            State = HasFailed ? HealthState.Failing : HealthState.Recovering,
+            Difference = Present.MaxBy(difference => difference.IsFinal),
+            Expected = health.Expected + (int)lack,
+            Since = Since,
+        };
     }
 
-    private int LackOf(Asked asked) =>
-        asked.Difference.WithAnswer(Design) is { IsOfNumber: true } difference
-            ? (int)(difference.Expected - difference.Found)
-            : 0;
-
     /// <returns>Null if the difference is over, as a restart of healthy tasks is at once.</returns>
-    private Asked? Follow(Asked asked, Framework framework)
+    private static Problem? Follow(
+        Problem difference, Instant seenAt, Framework framework, JobAccount jobs)
     {
-        var difference = asked.Difference;
         var live = framework.Tasks.Where(Steadiness.IsLive);
+        var ofApp = live.Where(task => !task.IsAccounted && task.App == difference.App);
         if (difference.IsOfNumber)
         {
-            var count = live.Count(task => !task.IsAccounted && task.App == difference.App);
+            var count = ofApp.Count();
             var differs = difference.Kind == ProblemKind.AppGrown
                 ? count > difference.Expected
                 : count < difference.Expected;
 
-            return differs ? asked with { Difference = difference with { Found = count } } : null;
+            return differs ? difference with { Found = count } : null;
         }
 
-        var jobs = simulator.Observers.Jobs.Of(framework);
-        var isThere = difference.Kind switch
+        var isOver = difference.Kind switch
         {
-            ProblemKind.JobsStopped => !(jobs.Flow.BeganAt > asked.Since),
+            ProblemKind.JobsStopped => jobs.Flow.BeganAt > seenAt,
             ProblemKind.FewerJobs =>
-                !(jobs.Flow.FindMostSince(asked.Since, needsFinish: false) >= difference.Expected),
+                jobs.Flow.FindMostSince(seenAt, needsFinish: false) >= difference.Expected,
             ProblemKind.WorkMissing or ProblemKind.JobGivenUp =>
-                jobs.Lost.Any(job => difference.Tasks.Contains(jobs.NameOf(job))),
+                !jobs.Lost.Any(job => difference.Tasks.Contains(jobs.NameOf(job))),
             ProblemKind.VersionChanged =>
-                live.Any(task => difference.Tasks.Contains(task.Id.Value)),
-            ProblemKind.UpgradeUnfinished => framework.Launches == asked.Launches,
-            _ => false,
+                !live.Any(task => difference.Tasks.Contains(task.Id.Value)),
+            ProblemKind.UpgradeUnfinished => ofApp.Any(task => task.LaunchedAt > seenAt),
+            _ => true,
         };
 
-        return isThere ? asked : null;
+        return isOver ? null : difference;
     }
-
-    /// <param name="Difference">The difference.</param>
-    /// <param name="Since">When the story first had it.</param>
-    /// <param name="Launches">How many tasks the framework had launched by then.</param>
-    private sealed record Asked(Problem Difference, Instant Since, long Launches);
 }

@@ -93,8 +93,8 @@ internal enum HealthState
     Gone,
     Steady,
 
-    /// <summary>The framework has a problem or a difference, and may still pass, or is not to blame.
-    /// </summary>
+    /// <summary>The framework has a problem or a difference, and may still pass, or is not to
+    /// blame.</summary>
     Recovering,
 
     /// <summary>The framework's problem is permanent, or has lasted too long for a pass, or the

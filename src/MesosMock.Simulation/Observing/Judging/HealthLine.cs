@@ -16,8 +16,6 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     // After this time the line asks whether a silent framework is in a debugger.
     private static readonly TimeSpan SilenceMin = TimeSpan.FromSeconds(5);
 
-    private readonly AskedDifferences _asked = new(simulator);
-
     // The judge of a failed story. If web-1 was never replaced, the next story expects only the two
     // tasks that are left. This judge still expects three, so the line keeps saying "web-1
     // missing".
@@ -36,6 +34,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private (long Launches, int Tasks, string? Stream) _polledFor;
 
     private (Poll? Poll, TaskCopy[] Tasks) _copies = (null, []);
+    private AskedDifferences? _asked;
     private Trouble? _trouble;
     private long _failuresWhenSteady;
     private (TimeSpan Took, Instant At, TimeSpan RealAt)? _recovery;
@@ -95,10 +94,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             _failed ??= judge;
         }
 
-        _asked.OnStoryPoll(judgement, Framework);
-
         // The line goes on showing an unhealthy task, and so sees when that really recovers.
-        if (_asked.PreventsPass && judge.Unhealthy is null)
+        if (judgement.Difference is { IsOnlySlow: false } && judge.Unhealthy is null)
         {
             _trouble?.GiveUp();
         }
@@ -127,7 +124,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             PollOwnJudge(isTested, isSmall);
         }
 
-        _asked.Poll(Framework);
+        _asked = AskedDifferences.Find(Framework, simulator);
         Follow(simulator.Now);
     }
 
@@ -214,9 +211,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         health = WithSilence(health, problem) with { Pace = DescribePace(judge) };
         if (problem is null)
         {
-            return _asked.PreventsPass
-                ? _asked.AddTo(health)
-                : health with { RecoveredIn = FindRecoveryTime() };
+            return _asked?.AddTo(health) ?? health with { RecoveredIn = FindRecoveryTime() };
         }
 
         var stories = simulator.Observers.Stories;
@@ -241,7 +236,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     private PaceView? DescribePace(Judge judge)
     {
-        var account = judge.Jobs.Account;
+        var account = simulator.Observers.Jobs.Of(Framework);
         if (judge.HasEnded || Framework.UnregisteredAt is not null
             || account.Flow.FindPace(until: simulator.Now) is not { } pace)
         {
@@ -498,8 +493,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     {
         var mistakes = simulator.Observers.Stories.Drafts
             .Select(story => story.FindMistakeOf(Framework.Info.Name));
-        return !problem.EndsByItself
-            && (judge == _failed || _asked.HasFailed || mistakes.Max() >= _trouble?.ProblemSince);
+        var hasFailed = judge == _failed || _asked is { HasFailed: true };
+        return !problem.EndsByItself && (hasFailed || mistakes.Max() >= _trouble?.ProblemSince);
     }
 
     private bool IsPastPass(Problem problem, JobJudge jobs)

@@ -28,6 +28,9 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     // The real time since which it has had offers and answered none, and its answers until then.
     private (TimeSpan Since, long Answers)? _unanswered;
 
+    // The real time of its last answer to an offer since the failure's step; null before.
+    private TimeSpan? _offerAnsweredAt;
+
     /// <summary>Whether the framework has made no call since offers or updates that came a while
     /// ago.</summary>
     public bool IsSilent => Now - _silence?.Since >= AnswerTime;
@@ -69,6 +72,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         _launchesAtStep = Framework.Launches;
         _silence = null;
         _unanswered = null;
+        _offerAnsweredAt = null;
     }
 
     /// <summary>Learns how the framework treats offers. Call it only while there is no failure.
@@ -176,6 +180,12 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
             return null;
         }
 
+        // A busy framework may have some new offer at each poll, although it answers them all.
+        if (Now - _offerAnsweredAt < AnswerTime)
+        {
+            return null;
+        }
+
         var name = Framework.Info.Name;
         var time = Now - open.Since;
 
@@ -195,6 +205,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         if (_unanswered is { } open && (!hasOffers || open.Answers != answers))
         {
             _hasAnsweredLate |= open.Answers != answers && Now - open.Since >= AnswerTime;
+            _offerAnsweredAt = open.Answers != answers ? Now : _offerAnsweredAt;
             _unanswered = null;
         }
 

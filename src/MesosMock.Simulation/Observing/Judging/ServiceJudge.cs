@@ -203,7 +203,9 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             .Select(one => one.Difference.App)
             .ToHashSet();
         var apps = _found!.Apps.ToList(); // just found
-        if (tasks.Away is null && apps.Exists(HasGrown))
+
+        // While an app lacks a task, another app's new task may be its wrong replacement.
+        if (tasks.Away is null && apps.TrueForAll(app => app.Lack <= 0) && apps.Exists(HasGrown))
         {
             Baseline = Baseline with
             {

@@ -240,9 +240,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public void OnMessageChange() =>
         _needsMessageChange |= End.LongestBlame < StoryVerdict.UsualDelay;
 
+    /// <summary>Whether the story tells of a framework's failure.</summary>
+    public bool IsAbout(string framework) =>
+        head.Kind == StoryKind.Disturbance && Frameworks.Includes(framework);
+
     /// <summary>Whether the story tells of a failure that a framework had at some time.</summary>
-    public bool IsAbout(string framework, Instant time) => head.Kind == StoryKind.Disturbance
-        && head.Time <= time && !(EndedAt < time) && Frameworks.Includes(framework);
+    public bool IsAbout(string framework, Instant time) =>
+        head.Time <= time && !(EndedAt < time) && IsAbout(framework);
 
     public bool IsRelated(long action) => _related.Contains(action);
 
