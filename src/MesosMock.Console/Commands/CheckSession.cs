@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Commands;
 

@@ -425,7 +425,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return rows;
     }
 
-    private IEnumerable<ToneText> WriteStory(
+    private List<ToneText> WriteStory(
         ActionStory story, Instant now, Size room, bool isNewest)
     {
         // A question and its answers matter more than the head.

@@ -177,7 +177,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
         var steady = wait.Expression.Steady!; // it is the whole expression
         if (wait.Met.IsCompleted && exitCode is null)
         {
-            return (HasRecovered: true, _answers.Held(await wait.Met, steady.Judgement, []));
+            return (HasRecovered: true, WaitAnswers.Held(await wait.Met, steady.Judgement, []));
         }
 
         var expected = question.PrecedesAction ? "steady before the action" : SteadyCondition.Word;

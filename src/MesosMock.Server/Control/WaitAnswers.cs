@@ -20,7 +20,7 @@ internal sealed class WaitAnswers(EndpointServices services)
     /// <param name="judgement">The judgement of the expression's <c>steady</c>; null if it has
     /// none.</param>
     /// <param name="unmatched">The clauses about selectors that have matched nothing.</param>
-    public ControlAnswer Held(
+    public static ControlAnswer Held(
         long sequence, Judgement? judgement, IReadOnlyList<string> unmatched) =>
         ControlAnswer.Create(json =>
         {

@@ -180,7 +180,7 @@ internal sealed class WaitHandler(EndpointServices services)
         {
             var unmatched = await services.Loop.ReadAsync(
                 cluster => wait.Expression.FindUnmatched(cluster.Simulator, asked.IsNever));
-            return _answers.Held(sequence, wait.Expression.Steady?.Judgement, unmatched);
+            return WaitAnswers.Held(sequence, wait.Expression.Steady?.Judgement, unmatched);
         }
 
         return await _answers.FailAsync(context, wait, failed, exitCode: null);

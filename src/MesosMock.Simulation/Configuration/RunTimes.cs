@@ -86,8 +86,12 @@ internal sealed record NamedRunTime(string Pattern, DurationDistribution Time)
 
     /// <summary>A valid pattern for a glob, with <c>?</c> for each character that needs quotes.
     /// </summary>
-    public static string PatternOf(string glob) =>
-        glob is "" ? "*" : string.Concat(glob.Select(letter => IsPlain(letter) ? letter : '?'));
+    public static string PatternOf(string glob)
+    {
+        var letters = glob.Select(letter => IsPlain(letter) ? letter : '?');
+
+        return glob is "" ? "*" : string.Concat(letters);
+    }
 
     /// <returns>Null for a valid pattern.</returns>
     public static string? FindProblem(string pattern) => pattern is not "" && pattern.All(IsPlain)

@@ -189,8 +189,16 @@ internal sealed class CombinationLaw
             return Excuse.RepeatsFailedStory;
         }
 
-        var unstated = Run.Accounts.Skip(_combination.Stated.Has(Statement.AppReplicas) ? 1 : 0);
-        return unstated.Any(own => own.ShrankQuietlyAt <= answer.At) ? Excuse.QuietShrinking : null;
+        var unstated = Run.Accounts.Zip(_combination.Members)
+            .Skip(_combination.Stated.Has(Statement.AppReplicas) ? 1 : 0);
+        return unstated.Any(one => HasShrunkQuietly(one.First, one.Second))
+            ? Excuse.QuietShrinking
+            : null;
+
+        // A KILL for a task whose agent has just been cut off looks like the answer to that.
+        bool HasShrunkQuietly(OwnAccount own, Member member) => own.ShrankQuietlyAt <= answer.At
+            || (member.Shape == Shape.ShrinkingPool
+                && own.Losses.Exists(at => at - member.ChangeAt is > 0 and <= 1));
     }
 
     private Excuse? ExcusePass(int index, Answer answer)

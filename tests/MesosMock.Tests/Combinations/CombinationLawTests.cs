@@ -42,7 +42,7 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
     [InlineData("Unclear", "Story Nothing 4; Replicas 28 Adds 10; 25 Partition 0 0")]
     [InlineData("Unclear", "Story Nothing 4; Replicas 28 GivesUp 15; 25 Partition 0 0")]
     [InlineData(
-        "Unclear Unclear",
+        "Fail Fail",
         "Story Nothing 4; Replicas 25 GivesUp 14; 25 Partition 0 0, 15 Fail 0 0")]
     [InlineData("Unclear", "Story Nothing 4; Replicas 32 Adds 23; 25 Ratio 0 0")]
     [InlineData("Unclear", "Replay Nothing 4; Replicas 28 Adds 10; 25 Partition 0 0")]
@@ -106,7 +106,7 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
         "Story Nothing 4; ShrinkingPool 42 None 0; 25 Partition 0 0, 22 Kill 0 0")]
     [InlineData(
         "Unclear",
-        "Replay Nothing 3; ShrinkingPool 40 None 0; "
+        "Replay Nothing 3; ShrinkingPool 35 None 0; "
             + "25 Kill 0 0, 27 Kill 0 0, 10 ShortPartition 0 0")]
     [InlineData(
         "Unclear", "Replay Nothing 3; GrowingPool 25 None 0; 25 Disconnect 0 0, 9 Restart 0 1")]

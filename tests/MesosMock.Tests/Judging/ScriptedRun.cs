@@ -30,6 +30,12 @@ internal sealed class ScriptedRun
     /// <summary>The check of each task; null for none.</summary>
     public CheckInfo? Check { get; init; }
 
+    /// <summary>The health check of each further task; null for none.</summary>
+    public HealthCheck? HealthCheck { get; set; }
+
+    /// <summary>The container of each further task; null for none.</summary>
+    public ContainerInfo? Container { get; set; }
+
     public Simulator Simulator => Hand.Cluster.Simulator;
 
     public Framework Framework => Simulator.FrameworkTable.Known.Single();
@@ -133,6 +139,8 @@ internal sealed class ScriptedRun
                 Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
                 Command = new() { Value = parts.ElementAtOrDefault(1) ?? "v1" },
                 Check = Check,
+                HealthCheck = HealthCheck,
+                Container = Container,
             });
         }
 

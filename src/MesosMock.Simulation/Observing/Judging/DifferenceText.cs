@@ -67,21 +67,33 @@ internal static class DifferenceText
         {
             VersionPart.Name => $"runs in place of {earlier}",
             VersionPart.Image when now != earlier => $"has the image \"{now}\", not \"{earlier}\"",
-            VersionPart.Command when now != earlier => $"runs \"{now}\", not \"{earlier}\"",
+            VersionPart.Command when now != earlier => OfProgram(now, earlier),
             VersionPart.Uris => "has other URIs than before",
             VersionPart.Labels => "has other labels than before",
+            VersionPart.Volumes => "has other volumes than before",
+            VersionPart.HealthCheck when now is "" => "has no health check any more",
+            VersionPart.HealthCheck => "has another health check than before",
             _ => $"has another {TextTypes.WordOf(part)} than before",
         };
 
         return problem.About(task.Label) with { Detail = detail };
     }
 
+    public static string OfProgram(string now, string earlier) =>
+        $"runs \"{TextLengths.Clip(now, LengthMax)}\", "
+            + $"not \"{TextLengths.Clip(earlier, LengthMax)}\"";
+
     private static string Time(double seconds) => SpanText.Rough(TimeSpan.FromSeconds(seconds));
 
     private static string BeginningOf(ClusterTask? task, VersionPart part)
     {
-        var text = task is null ? "" : TaskVersion.TextOf(task, part);
+        var text = task switch
+        {
+            null => "",
+            _ when part == VersionPart.Command => TaskVersion.ProgramOf(task.Info),
+            _ => TaskVersion.TextOf(task, part),
+        };
 
-        return TextLengths.Clip(part == VersionPart.Command ? text.Split(' ')[0] : text, LengthMax);
+        return TextLengths.Clip(text, LengthMax);
     }
 }

@@ -84,6 +84,9 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
 {
     private const int TextLengthMax = 500;
 
+    // Null unless it was lost, and its command is known.
+    private string? _lostProgram;
+
     public Job Job => job;
 
     public string Id { get; } = KeptPartOf(info.TaskId.Value);
@@ -161,7 +164,27 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
         };
 
     public static string KeptPartOf(string text) => TextLengths.Clip(text, TextLengthMax);
+
+    /// <summary>Keeps what its lost task ran, for the retry.</summary>
+    public void NoteProgram() => _lostProgram = Task is { IsInherited: false } task
+        ? KeptPartOf(TaskVersion.ProgramOf(task.Info))
+        : null;
+
+    /// <returns>Null unless this retry certainly runs another program than the lost launch.
+    /// </returns>
+    public ChangedRetry? CompareWithLost(TaskInfo retry)
+    {
+        var program = KeptPartOf(TaskVersion.ProgramOf(retry));
+
+        return IsCertain && job.Failed?._lostProgram is { } lost
+            && !TaskVersion.AreSamePrograms(program, lost)
+            ? new(this, program, lost)
+            : null;
+    }
 }
+
+/// <summary>A job has run again with another program than its lost launch.</summary>
+internal sealed record ChangedRetry(JobLaunch Launch, string Program, string LostProgram);
 
 /// <summary>How a job came to have a second run.</summary>
 internal enum RepeatKind

@@ -57,6 +57,9 @@ internal sealed class JobAccount(JobAccounts accounts)
 
     public JobFlow Flow { get; } = new();
 
+    /// <summary>The newest one; null for none.</summary>
+    public ChangedRetry? ChangedRetry { get; private set; }
+
     public RetryWaits Waits => field ??= accounts.CreateWaits();
 
     /// <summary>How long the job that has finished last took; null before one has.</summary>
@@ -300,6 +303,7 @@ internal sealed class JobAccount(JobAccounts accounts)
             job.Unanswered--;
             _retriedJobs += job.WasRetried ? 0 : 1;
             job.WasRetried = true;
+            ChangedRetry = launch.CompareWithLost(task) ?? ChangedRetry;
         }
         else if (match is not null && job.Width < StageWidthMin)
         {
@@ -421,6 +425,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         Flow.Add(now, RunningJobs, isFinish: fate == JobFate.Finished);
         if (fate == JobFate.Lost)
         {
+            launch.NoteProgram();
             OnLost(launch, now);
         }
         else if (fate == JobFate.Finished)

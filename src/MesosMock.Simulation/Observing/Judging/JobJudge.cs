@@ -284,7 +284,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         }
 
         _flow?.Update(presence.Framework, _design, unhindered);
-        List<Problem?> differences = [Problems.FindAbandoned(_since)];
+        List<Problem?> differences =
+            [Problems.FindAbandoned(_since), Problems.FindChangedRetry(_since)];
         var ofLost = ExamineLost(rules, differences);
         var ofRepeats = ExamineRepeats(rules, differences);
         var harm = Conclude([.. differences, _flow?.Difference]);

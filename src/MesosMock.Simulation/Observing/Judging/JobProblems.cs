@@ -27,6 +27,25 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
         return abandoned.About(presence.LabelsOf(Account.NameOf(killed.Job)));
     }
 
+    public Problem? FindChangedRetry(Instant since)
+    {
+        if (Account.ChangedRetry is not var (launch, program, lost) || launch.At < since
+            || Account.IsAlike(launch.Job))
+        {
+            return null;
+        }
+
+        var app = AppOf(launch.Job);
+        var changed = new Problem(ProblemKind.VersionChanged, Name)
+        {
+            App = app,
+            Detail = DifferenceText.OfProgram(program, lost),
+            Question = Questions.OfMixing(app, AppVersions.Fixed),
+        };
+
+        return changed.About(presence.LabelsOf(Account.NameOf(launch.Job)));
+    }
+
     public Problem DescribeMissing(List<Job> jobs)
     {
         var stated = rules.StatedOf(jobs[0]);

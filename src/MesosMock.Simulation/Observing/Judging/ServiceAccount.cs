@@ -233,8 +233,8 @@ internal sealed class ServiceAccount(Framework framework)
     /// broken or a fault has held up a message.</summary>
     public bool MayBeUnawareOf(ClusterTask task, Simulator simulator) =>
         _subscribedAt >= task.LaunchedAt || simulator.Faults.Rules.Any(
-            rule => rule.Fault is not UpdateDuplicate
-                && task.LaunchedAt - rule.LastFiredAt < Steadiness.RecoveryTimeout);
+            rule => rule is { Fault: not UpdateDuplicate, LastFiredAt: { } firedAt }
+                && (firedAt >= task.LaunchedAt || MayStillHinder(rule, firedAt, task.LaunchedAt)));
 
     private static bool HasLostPodMember(ClusterTask task) =>
         (task.Group ?? []).Any(member => member.OverAt is not null && !member.IsKillAsked);
@@ -242,6 +242,12 @@ internal sealed class ServiceAccount(Framework framework)
     private static TimeSpan ReactionTime(Simulator simulator) =>
         Durations.Max(Steadiness.LearningTime, 2 * simulator.Options.Design.CalmTime)
             * simulator.Clock.Speed;
+
+    /// <summary>A fault of calls or of a stream may act long after it has fired, but not on a later
+    /// stream.</summary>
+    private bool MayStillHinder(FaultRule rule, Instant firedAt, Instant moment) =>
+        rule.Definition.Target is FaultTargetKind.Call or FaultTargetKind.Framework
+        && moment - firedAt < Steadiness.RecoveryTimeout && !(_subscribedAt > firedAt);
 
     /// <summary>A returned task without a replacement is like any other once its framework has
     /// taken it back.</summary>

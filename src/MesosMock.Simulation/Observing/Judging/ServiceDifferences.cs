@@ -117,11 +117,11 @@ internal sealed class ServiceDifferences
 
     public List<ServiceDifference> All { get; } = [];
 
-    /// <summary>The tasks of each pair of a returned task and its replacement that run as copies.
-    /// </summary>
-    public IEnumerable<ClusterTask> Returned => All
-        .Where(one => one.Kind == DifferenceKind.Twice && one.Tasks.Any(HasComeBack))
-        .SelectMany(twice => twice.Tasks);
+    /// <summary>The tasks that have come back, of the apps that have too many tasks.</summary>
+    public IEnumerable<ClusterTask> Returned => Apps.SelectMany(
+        app => app.Live.Where(HasComeBack)
+            .OrderBy(task => !task.IsReplaced)
+            .Take(app.Live.Count - app.Wanted.Most));
 
     private ServiceAccount Account => _baseline.Account;
 

@@ -271,9 +271,9 @@ internal sealed record ServiceRules(
         }
 
         var scales = stated.Replicas is { Count: null };
-        var restarts = kills.FindAll(kill => scales
-            ? IsPrompt(kill)
-            : kill.Task.IsReplaced || app.Live.Count >= app.Before.Least);
+        var isRefilled = app.Live.Count(task => !task.IsKillAsked) >= app.Before.Least;
+        var restarts =
+            kills.FindAll(kill => scales ? IsPrompt(kill) : kill.Task.IsReplaced || isRefilled);
         var problem = Describe(
             ProblemKind.HealthyTaskKilled, app, [.. kills.Select(kill => kill.Task)]);
         if (stated.ReplacesHealthyTasks is false && (restarts is not [] || !scales))

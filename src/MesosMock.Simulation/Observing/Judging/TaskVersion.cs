@@ -12,6 +12,8 @@ internal enum VersionPart
     Environment,
     Executor,
     Labels,
+    Volumes,
+    HealthCheck,
 
     /// <summary>Only for a task that runs in the place of one with another name.</summary>
     Name,
@@ -51,8 +53,17 @@ internal sealed partial class TaskVersion(IReadOnlyList<ClusterTask> tasks)
         VersionPart.Executor => TextOf(task.Info.Executor?.Command),
         VersionPart.Labels =>
             Join(task.Info.Labels?.Items.Select(label => $"{label.Key}={label.Value}")),
+        VersionPart.Volumes =>
+            Join(task.Info.Container?.Volumes.Select(volume => volume.ContainerPath)),
+        VersionPart.HealthCheck => $"{task.Info.HealthCheck?.Type}",
         _ => task.Info.Name,
     };
+
+    /// <summary>The first word of a command; a job's arguments may differ at each try.</summary>
+    public static string ProgramOf(TaskInfo task) => TextOf(task.Command).Split(' ', count: 2)[0];
+
+    public static bool AreSamePrograms(string first, string second) =>
+        HideIds(first) == HideIds(second);
 
     public static bool AreSame(ClusterTask first, ClusterTask second) =>
         Parts.All(part => Exact(first, part) == Exact(second, part));
@@ -65,7 +76,10 @@ internal sealed partial class TaskVersion(IReadOnlyList<ClusterTask> tasks)
 
         return Samples is []
             ? null
-            : parts.Where(part => !Knows(task, part)).Cast<VersionPart?>().FirstOrDefault();
+            : parts.Where(IsChanged).Cast<VersionPart?>().FirstOrDefault();
+
+        bool IsChanged(VersionPart part) =>
+            !Knows(task, part) || (part == VersionPart.Command && HasCommandOfOther(task));
     }
 
     /// <summary>Finds a part in which all later tasks differ from the earlier ones, as amid an
@@ -94,8 +108,12 @@ internal sealed partial class TaskVersion(IReadOnlyList<ClusterTask> tasks)
     private static string Rough(ClusterTask task, VersionPart part) =>
         part == VersionPart.Image
             ? TextOf(task, part)
-            : WordWithDigit().Replace(
-                Exact(task, part), word => IsName(word.Value) ? word.Value : "*");
+            : WordWithDigit().Replace(Exact(task, part), HideId);
+
+    private static string HideIds(string text) =>
+        WordWithDigit().Replace(IdOrPort().Replace(text, "*"), "*");
+
+    private static string HideId(Match word) => IsName(word.Value) ? word.Value : "*";
 
     /// <summary>A short word that begins with a letter, such as v2 or s3, is no id.</summary>
     private static bool IsName(string word) =>
@@ -145,6 +163,22 @@ internal sealed partial class TaskVersion(IReadOnlyList<ClusterTask> tasks)
             && (part > VersionPart.Command || tasks.Count > Samples.Count);
 
         return hasOwnValues || (hasInstances && known.Rough.Contains(Rough(task, part)));
+    }
+
+    /// <summary>If each task had a command of its own, such as "serve --shard 1", a replacement
+    /// must not have that of a task that still runs.</summary>
+    private bool HasCommandOfOther(ClusterTask task)
+    {
+        if (task.Replaces is null || _values[VersionPart.Command].Exact.Count < Samples.Count)
+        {
+            return false;
+        }
+
+        var command = Exact(task, VersionPart.Command);
+
+        return Samples.Exists(other => other is { OverAt: null, IsKillAsked: false }
+            && other.Replica != task.Replica && other.Info.Name != task.Info.Name
+            && other.LaunchedAt < task.LaunchedAt && Exact(other, VersionPart.Command) == command);
     }
 
     private sealed record Values(

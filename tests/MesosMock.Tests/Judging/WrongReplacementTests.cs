@@ -1,0 +1,64 @@
+using MesosMock.Protocol.V1;
+
+namespace MesosMock.Tests.Judging;
+
+/// <summary>A replacement that has the right name, and lacks something else.</summary>
+public sealed class WrongReplacementTests
+{
+    private const string Asked = "Unclear VersionChanged";
+
+    [Theory]
+    [InlineData("", "shard/2", "Pass")]
+    [InlineData("", "shard/1", Asked)]
+    [InlineData("apps.kv.versions = 'mixed'", "shard/1", "Pass")]
+    [InlineData("apps.kv.versions = 'fixed'", "shard/1", "Fail VersionChanged")]
+    public void A_replacement_must_not_have_the_own_command_of_another_task(
+        string statement, string command, string expected)
+    {
+        var run = new ScriptedRun(statement).Play("launch kv-1@a=shard/1 kv-2@b=shard/2; wait 20");
+
+        Assert.Equal(expected, run.Play($"fail b; launch kv-2@c={command}; wait 50").Outcome);
+    }
+
+    [Fact]
+    public void Two_lost_tasks_may_swap_their_commands()
+    {
+        var run = new ScriptedRun().Play("launch kv@a=shard/1 kv@b=shard/2; wait 20; fail a b");
+
+        Assert.Equal("Pass", run.Play("launch kv@c=shard/2 kv@d=shard/1; wait 50").Outcome);
+    }
+
+    [Theory]
+    [InlineData(true, true, "Pass")]
+    [InlineData(false, true, Asked)]
+    [InlineData(true, false, Asked)]
+    public void A_replacement_keeps_its_volumes_and_its_health_check(
+        bool hasVolume, bool hasCheck, string expected)
+    {
+        Volume data = new() { Mode = VolumeMode.Rw, ContainerPath = "data", HostPath = "/srv" };
+        var run = new ScriptedRun
+        {
+            Container = new() { Type = ContainerInfoType.Mesos, Volumes = [data] },
+            HealthCheck = new() { Type = HealthCheckType.Tcp, Tcp = new() { Port = 80 } },
+        };
+        run.Play("launch db.1; wait 20; fail db.1");
+        run.Container = hasVolume ? run.Container : null;
+        run.HealthCheck = hasCheck ? run.HealthCheck : null;
+
+        Assert.Equal(expected, run.Play("launch db.2; wait 50").Outcome);
+    }
+
+    [Theory]
+    [InlineData("", "convert/2", "Pass")]
+    [InlineData("", "true", Asked)]
+    [InlineData("apps.job.versions = 'mixed'", "true", "Pass")]
+    [InlineData("apps.job.versions = 'fixed'", "true", "Fail VersionChanged")]
+    public void A_retry_runs_the_program_of_its_job(
+        string statement, string command, string expected)
+    {
+        var run = new ScriptedRun($"retries_jobs = true\n{statement}")
+            .Play("launch job-1.a=convert/1 job-2.a=convert/2; wait 20; fail job-2.a");
+
+        Assert.Equal(expected, run.Play($"launch job-2.b={command}; wait 130").Outcome);
+    }
+}
