@@ -238,10 +238,12 @@ def judge(report: Report, stage: str) -> Result:
 
 
 def findings_of(report: Report) -> list[Report]:
-    """The failed checks, and then the weak ones."""
+    """The failed checks, then the weak ones, and then those that ask about a difference."""
     # A check that only ran because another builds on it is in `not_counted`.
     checks = report.get("checks", []) + report.get("not_counted", [])
-    return [check for word in ("fail", "weak") for check in checks if check["verdict"] == word]
+    judged = [check for word in ("fail", "weak") for check in checks if check["verdict"] == word]
+    asking = [check for check in checks if check["verdict"] == "unclear" and "difference" in check]
+    return judged + asking
 
 
 def was_too_slow(report: Report) -> bool:

@@ -140,7 +140,8 @@ public sealed record WaitReport
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal IReadOnlyList<string>? Unverified { get; init; }
 
-    /// <summary>The lost or repeated job that makes a recovery weak; null for none.</summary>
+    /// <summary>The late retry, replacement or kill that makes a recovery weak; null for none.
+    /// </summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal string? Weakness { get; init; }

@@ -201,7 +201,7 @@ internal sealed class Watch(
     private Problem[] FindOpenDifferences(TestedFramework subject)
     {
         var lacksOnlySteady = step.Verb == Verb.Expect && AsksJudge && !IsOnlySteady
-            && expression.FindUnmet().Count() == 1;
+            && expression.FindUnmet().Count == 1;
         var known = subject.History.Last?.Differences ?? [];
 
         return subject.Problem switch

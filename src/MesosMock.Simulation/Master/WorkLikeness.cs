@@ -18,14 +18,15 @@ internal static partial class WorkLikeness
     public static string AppOf(ClusterTask task) => AppOf(task.Info.Name);
 
     /// <summary>An app's name for people and statements: <c>web</c> for the task <c>web-1</c>.
-    /// It has only characters that need no escape in a file or on a command line.</summary>
+    /// It has only characters that need no escape in a file or on a command line. A name
+    /// that is only a number or an id gives <c>unnamed</c>.</summary>
     public static string TitleOf(string name)
     {
         var safe = AppOf(name).Select(
             letter => char.IsLetterOrDigit(letter) || letter is '-' or '*' ? letter : '_');
         var title = string.Concat(safe).Trim('*', '-', '_');
 
-        return title is "" ? AppDesign.All : title;
+        return title is "" ? "unnamed" : title;
     }
 
     /// <summary>Why no app can have this title; null if one can.</summary>

@@ -2,7 +2,6 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Judging;
-using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Console;
 

@@ -17,7 +17,7 @@ internal static class SchedulerKeys
 
     public static KeyBinding[] Create() =>
     [
-        new(Replay, ".", "replays the failed or weak story on a fresh cluster",
+        new(Replay, ".", "replays the story that went wrong on a fresh cluster",
             PlayAgain),
         new(Output, "o", "shows the framework's output", ShowOutput)
         {

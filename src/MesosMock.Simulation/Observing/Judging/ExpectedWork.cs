@@ -110,8 +110,8 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
             HasNewNumber && (HasChangedAtFailure || isDisturbed || observers.Failures.IsFollowing);
     }
 
-    /// <summary>Tells the account of the copies that no poll has seen, lest the next baseline take
-    /// them as wanted.</summary>
+    /// <summary>Tells the account of the copies that no poll has seen, so that the next baseline
+    /// does not take them as wanted.</summary>
     public void NoteSurplus(Judge judge, TaskSurvey tasks)
     {
         if (Baseline.Account.HasOpenReturn)
@@ -207,7 +207,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
                 || new Obstacles(Framework, simulator).FindLackOfOffers([task]) is not null));
     }
 
-    /// <summary>What the other services have done since the baseline stays.</summary>
+    /// <summary>Sorts the baseline's tasks again, and keeps the other apps' differences.</summary>
     private void Reclassify(
         TaskSurvey tasks, Func<ClusterTask, bool> isService, Func<ClusterTask, bool> wasJob)
     {

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
-/// <summary>Asks of a framework whose new jobs kept coming until a failure that they go on after
-/// it, and as many at a time. Another failure needs another instance.</summary>
+/// <summary>Checks that new jobs go on after a failure, as many at a time as before. Another
+/// failure needs another instance.</summary>
 /// <param name="account">The framework's jobs.</param>
 /// <param name="pace">Their pace before the failure.</param>
 /// <param name="simulator">The cluster.</param>

@@ -21,7 +21,7 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
 
         var abandoned = new Problem(ProblemKind.JobAbandoned, Name)
         {
-            Question = Questions.OfRestart(AppOf(killed.Job)),
+            Question = Questions.OfRestart(OwnAppOf(killed.Job)),
         };
 
         return abandoned.About(presence.LabelsOf(Account.NameOf(killed.Job)));
@@ -35,7 +35,7 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
             return null;
         }
 
-        var app = AppOf(launch.Job);
+        var app = OwnAppOf(launch.Job);
         var changed = new Problem(ProblemKind.VersionChanged, Name)
         {
             App = app,
@@ -92,7 +92,7 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
                 .About(presence.LabelsOf(Account.NameOf(job)))
             : Describe(repeat);
         var isCopy = repeat.Kind == RepeatKind.Copy;
-        var question = isCopy ? Questions.OfRestart(app) : Questions.OfRepeat(app);
+        var question = isCopy ? Questions.OfRestart(OwnAppOf(job)) : Questions.OfRepeat(app);
 
         // No statement forbids the retry of a run that has seemed lost.
         var isRetry = repeat is { First.WasLost: true, Kind: not RepeatKind.Return };
@@ -128,4 +128,7 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
     }
 
     public string AppOf(Job job) => Account.Flow.AppOf(job.Newest.Name);
+
+    /// <summary>An answer whose key also holds for services must not be about all apps.</summary>
+    private static string OwnAppOf(Job job) => WorkLikeness.TitleOf(job.Newest.Name);
 }

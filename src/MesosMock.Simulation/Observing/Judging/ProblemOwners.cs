@@ -14,15 +14,9 @@ internal static class ProblemOwners
         ? problem
         : problem with { BeginsWithOwner = true };
 
-    private static bool IsInSentence(Problem problem) => problem
-        is { IsOfNumber: true, App: AppDesign.All }
-        or
-        {
-            Kind: ProblemKind.Left or ProblemKind.Removed or ProblemKind.NewId
-                or ProblemKind.NotSubscribed or ProblemKind.StreamSilent or ProblemKind.Unanswered
-                or ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied
-                or ProblemKind.CallFlood
-                or ProblemKind.OffersUnanswered or ProblemKind.FewerJobs
-                or ProblemKind.JobAbandoned,
-        };
+    private static bool IsInSentence(Problem problem) => problem.Kind
+        is ProblemKind.Left or ProblemKind.Removed or ProblemKind.NewId
+        or ProblemKind.NotSubscribed or ProblemKind.StreamSilent or ProblemKind.Unanswered
+        or ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied or ProblemKind.CallFlood
+        or ProblemKind.OffersUnanswered or ProblemKind.FewerJobs or ProblemKind.JobAbandoned;
 }

@@ -25,7 +25,7 @@ internal static class Questions
         no: new() { Replicas = new(replicas) });
 
     public static Question OfGivingUp(string app, int replicas) =>
-        OfScaling(app, replicas) with { Text = "Does it give such a task up by design?" };
+        OfScaling(app, replicas) with { Text = "Does it give up such a task by design?" };
 
     public static Question OfGang(string app, int size) => Create(
         "Does it restart these tasks whenever one fails?",

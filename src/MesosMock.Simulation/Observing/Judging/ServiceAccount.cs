@@ -19,9 +19,10 @@ internal sealed class ServiceAccount(Framework framework)
 
     // Each open copy stands here under both of its tasks.
     private readonly Dictionary<ClusterTask, ServiceCopy> _openCopies = [];
-    private readonly Dictionary<string, List<ServiceCopy>> _returnsByApp = [];
+    private readonly Dictionary<string, LinkedList<ServiceCopy>> _returnsByApp = [];
     private readonly Dictionary<string, Namesakes> _liveByName = [];
     private readonly Dictionary<int, ClusterTask> _liveReplacements = [];
+    private readonly HashSet<string> _fullApps = [];
     private Instant? _hitAt;
     private Instant? _interruptedAt;
     private Instant? _subscribedAt;
@@ -44,6 +45,10 @@ internal sealed class ServiceAccount(Framework framework)
 
     /// <summary>When the newest fact happened that the bound has dropped; null for none.</summary>
     public Instant? IncompleteUntil { get; private set; }
+
+    /// <summary>The apps of the dropped facts; <see cref="AppDesign.All"/> stands for any beyond
+    /// <see cref="FactsMax"/>.</summary>
+    public IEnumerable<string> FullApps => _fullApps;
 
     /// <summary>When the user's condition or probe last failed; null if never.</summary>
     public Instant? UnhealthyAt { get; set; }
@@ -109,7 +114,7 @@ internal sealed class ServiceAccount(Framework framework)
             // A new master is silent about the tasks of an awaited agent, which is no loss.
             var isAway =
                 older.Place != TaskPlace.Tracked && older.Agent.Status != AgentStatus.Awaited;
-            Close(older, isByKill: true, simulator);
+            Close(older, isIntended: true, simulator);
             Open(new(older, task, now)
             {
                 IsReturn = back is not null || isAway || IsAtRisk(older),
@@ -153,7 +158,7 @@ internal sealed class ServiceAccount(Framework framework)
         }
 
         Leave(task);
-        Close(task, isByKill: task.State == TaskState.Finished, simulator);
+        Close(task, isIntended: task.State == TaskState.Finished, simulator);
         if (task is not { State: TaskState.Finished, IsAccounted: true })
         {
             OnHit(simulator.Now);
@@ -184,10 +189,10 @@ internal sealed class ServiceAccount(Framework framework)
         var copy = FindCopy(task) is { } own && Explains(own, now, simulator)
             ? own
             : FindReturnOfApp(task, simulator);
-        Close(task, isByKill: true, simulator);
+        Close(task, isIntended: true, simulator);
         if (copy is { IsReturn: true })
         {
-            Close(copy.Older, isByKill: true, simulator);
+            Close(copy.Older, isIntended: true, simulator);
         }
         else if (IsAtRisk(task))
         {
@@ -195,7 +200,7 @@ internal sealed class ServiceAccount(Framework framework)
         }
         else if (!HasLostPodMember(task))
         {
-            Keep(_kills, DescribeKill(task, copy, simulator), kill => kill.At);
+            Keep(_kills, DescribeKill(task, copy, simulator), kill => (kill.At, kill.Task));
         }
     }
 
@@ -283,13 +288,25 @@ internal sealed class ServiceAccount(Framework framework)
 
     /// <summary>Among equal tasks, the framework may kill any one for a task that has come back.
     /// </summary>
-    private ServiceCopy? FindReturnOfApp(ClusterTask task, Simulator simulator) =>
-        _returnsByApp.Count == 0
-            ? null
-            : _returnsByApp.GetValueOrDefault(task.App)?.TakeLast(SearchedMax).LastOrDefault(
-                copy => copy.Older.Agent.IsReachable && Explains(copy, simulator.Now, simulator)
-                    && (framework.Succession.LastingSign != WorkSign.Name
-                        || copy.Older.Info.Name == task.Info.Name));
+    private ServiceCopy? FindReturnOfApp(ClusterTask task, Simulator simulator)
+    {
+        var node = HasOpenReturn ? _returnsByApp.GetValueOrDefault(task.App)?.Last : null;
+        for (var count = 0; node is not null && count < SearchedMax; count++)
+        {
+            var copy = node.Value;
+            var mayBeMeant = framework.Succession.LastingSign != WorkSign.Name
+                || copy.Older.Info.Name == task.Info.Name;
+            var isOpen = copy.Older.Agent.IsReachable && Explains(copy, simulator.Now, simulator);
+            if (mayBeMeant && isOpen)
+            {
+                return copy;
+            }
+
+            node = node.Previous;
+        }
+
+        return null;
+    }
 
     private void OnReturn(ClusterTask task, Instant now, bool isOnlyTold)
     {
@@ -354,11 +371,11 @@ internal sealed class ServiceAccount(Framework framework)
         if (copy.IsReturn)
         {
             _returnsByApp.TryAdd(copy.Older.App, []);
-            _returnsByApp[copy.Older.App].Add(copy);
+            copy.Place = _returnsByApp[copy.Older.App].AddLast(copy);
         }
     }
 
-    private void Close(ClusterTask task, bool isByKill, Simulator simulator)
+    private void Close(ClusterTask task, bool isIntended, Simulator simulator)
     {
         if (_openCopies.Count == 0 || !_openCopies.Remove(task, out var copy))
         {
@@ -371,33 +388,37 @@ internal sealed class ServiceAccount(Framework framework)
             _openCopies.Remove(other);
         }
 
-        if (_returnsByApp.TryGetValue(copy.Older.App, out var returns)
-            && returns.Remove(copy) && returns is [])
+        if (copy.Place is { List: { } returns } place)
         {
-            _returnsByApp.Remove(copy.Older.App);
+            returns.Remove(place);
+            if (returns.Count == 0)
+            {
+                _returnsByApp.Remove(copy.Older.App);
+            }
         }
 
         // A framework can kill a copy only while it is subscribed, and not in a debugger.
         Instant?[] starts = [copy.From, _subscribedAt, simulator.Observers.TimeLimits.OnAt];
         var length = framework.CanAnswer ? simulator.Now - starts.Max() : TimeSpan.Zero;
         copy.Length = length / Math.Max(1, simulator.Clock.Speed);
-        copy.IsEndedByKill = isByKill;
+        copy.IsEndedByKill = isIntended;
         var isRoutine = copy.IsReturn
-            ? isByKill && copy.Length < ServiceCopy.KillTime
+            ? isIntended && copy.Length < ServiceCopy.KillTime
             : copy.Newer is { IsLaunchedAmidFailure: false };
         if (copy.Newer is not null && !isRoutine)
         {
-            Keep(_endedCopies, copy, ended => ended.From);
+            Keep(_endedCopies, copy, ended => (ended.From, ended.Older));
         }
     }
 
-    private void Keep<T>(Queue<T> facts, T fact, Func<T, Instant> timeOf)
+    private void Keep<T>(Queue<T> facts, T fact, Func<T, (Instant, ClusterTask)> originOf)
     {
         facts.Enqueue(fact);
         if (facts.Count > FactsMax)
         {
-            Instant?[] times = [IncompleteUntil, timeOf(facts.Dequeue())];
-            IncompleteUntil = times.Max();
+            var (at, task) = originOf(facts.Dequeue());
+            IncompleteUntil = IncompleteUntil > at ? IncompleteUntil : at;
+            _fullApps.Add(_fullApps.Count < FactsMax ? task.App : AppDesign.All);
         }
     }
 
@@ -461,6 +482,9 @@ internal sealed class ServiceCopy(ClusterTask older, ClusterTask? newer, Instant
 
     /// <summary>Whether a KILL or a finish has ended it, and no failure.</summary>
     public bool IsEndedByKill { get; set; }
+
+    /// <summary>Its place among the open returns of its app; null unless it is a return.</summary>
+    public LinkedListNode<ServiceCopy>? Place { get; set; }
 
     public ClusterTask? OtherThan(ClusterTask task) => task == older ? newer : older;
 }

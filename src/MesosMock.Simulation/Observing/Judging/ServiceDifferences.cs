@@ -43,6 +43,10 @@ internal sealed record ServiceDifference(
 /// <summary>One app now, beside what it was.</summary>
 internal sealed class AppState(AppBaseline before)
 {
+    // Each difference of a large app asks for these, once all its tasks are listed.
+    private int? _running;
+    private bool? _hasNewVersion;
+
     public AppBaseline Before => before;
 
     public string Name => before.Name;
@@ -51,7 +55,7 @@ internal sealed class AppState(AppBaseline before)
     public List<ClusterTask> Live { get; } = [];
 
     /// <summary>Those of them that have taken a lost task's place under an unlike name.</summary>
-    public List<ClusterTask> Renamed { get; } = [];
+    public HashSet<ClusterTask> Renamed { get; } = [];
 
     /// <summary>Its tasks that were lost since the baseline, and have no replacement.</summary>
     public List<ClusterTask> Lost { get; } = [];
@@ -65,7 +69,11 @@ internal sealed class AppState(AppBaseline before)
     public int Lack => Math.Max(Wanted.Least - Live.Count, Lost.Count(task => task.IsRefused));
 
     /// <summary>How many of its tasks run, and are not being killed.</summary>
-    public int Running => Live.Count(ServiceDifferences.Runs);
+    public int Running => _running ??= Live.Count(ServiceDifferences.Runs);
+
+    /// <summary>Whether its newest task has another version than before.</summary>
+    public bool HasNewVersion => _hasNewVersion ??= Live.MaxBy(task => task.LaunchedAt)
+        is { } newest && before.Versions.FindChange(newest) is not null;
 
     /// <summary>Whether each active agent has one of its tasks, and none has two.</summary>
     public bool IsOnEach(IEnumerable<Agent> agents)

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>The part of a <see cref="Judge"/> that is about services. It applies
 /// <see cref="ServiceRules"/> to the differences from one baseline, and times those that the
-/// framework may still end. Another baseline needs another instance.</summary>
+/// framework may still end. Another moment needs another instance.</summary>
 internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, Simulator simulator)
 {
     // A verdict lists no more differences than this; the worst come first.
@@ -17,7 +17,8 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
     private FrameworkDesign _design = new();
     private (long Tasks, FrameworkDesign?, JudgeSettings?, Instant?) _ruledFor;
 
-    /// <summary>The moment, with the numbers that the table has allowed to grow since.</summary>
+    /// <summary>The moment, amended for apps that have grown as the table allows, for a new id of
+    /// the framework, and for tasks that have turned out to be jobs.</summary>
     public ServiceBaseline Baseline
     {
         get;
@@ -231,7 +232,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
     private void FollowLasting(ServiceRules rules, TimeSpan passed, TimeSpan patience)
     {
         RestartsLimit = false;
-        var isUpgrading = Ruled(DifferenceKind.Changed).Select(change => change.App).ToHashSet();
+        var upgradingApps = Ruled(DifferenceKind.Changed).Select(change => change.App).ToHashSet();
         var timed = _rulings
             .Where(one => one is { Ruling.Kind: RulingKind.UnclearIfItLasts } or
             {
@@ -262,7 +263,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
                 && StepsOf(difference) > StepsOf(lasting.Difference)
                 && StepsOf(difference) <= 2 * (difference.App.Wanted.Least + 1);
             var isOfUpgrade = difference.Kind != DifferenceKind.Changed
-                && isUpgrading.Contains(difference.App)
+                && upgradingApps.Contains(difference.App)
                 && _lasting.GetValueOrDefault((DifferenceKind.Changed, difference.App.Name))
                     is not { HasLasted: true };
             lasting.Time = hasStepped || isOfUpgrade ? TimeSpan.Zero : lasting.Time + passed;
@@ -283,7 +284,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
         // A copy, and a problem of another app, keep their time limit.
         RestartsLimit &= !_rulings.Exists(one => one.Ruling.Kind == RulingKind.Owed
             && (one.Difference.Kind == DifferenceKind.Twice
-                || !isUpgrading.Contains(one.Difference.App)));
+                || !upgradingApps.Contains(one.Difference.App)));
     }
 
     /// <returns>Whether a difference that is over still counts.</returns>
@@ -300,7 +301,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             return lasting.HasLasted;
         }
 
-        var live = _found!.Apps.FirstOrDefault(app => app.Name == before.App.Name)?.Live ?? [];
+        var live = _found?.Apps.FirstOrDefault(app => app.Name == before.App.Name)?.Live ?? [];
         var isReplaced = live.Exists(task => task.LaunchedAt > lasting.Since);
 
         // A task on an agent that has come back does not say whether the app could do without it.
@@ -312,7 +313,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             var late = asked with { Kind = ProblemKind.ReplacedLate, Question = null };
             lasting.Ruling = new(RulingKind.Slow, late with { Found = lasting.Time.TotalSeconds });
         }
-        else if (!lasting.HasLasted && !isReplaced && before.Tasks.Any(live.Contains))
+        else if (!lasting.HasLasted && !isReplaced && before.Tasks.Intersect(live).Any())
         {
             lasting.Ruling = rules.OfWait(before.App, lasting.Time);
             lasting.HasLasted = true;
@@ -410,7 +411,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
     /// followed, nobody knows which of them is missing.</returns>
     private IEnumerable<string> NameMissing(AppState app)
     {
-        var found = _found!; // the app is one of its
+        var found = _found!; // Update has set it
         var isDoubted = Framework.Succession.Open.Any(
             task => task.IsReplaced && task.App == app.Name && task.OverAt >= Baseline.At);
         if (app.Lost.Count == app.Lack)

@@ -55,6 +55,20 @@ internal sealed record ServiceRules(
     /// <summary>Whether the framework is known to keep the numbers of the baseline.</summary>
     private bool AreNumbersCertain => Design.Replicas is not null || Settings.HasRunUndisturbed;
 
+    /// <summary>The apps of which it has restarted a healthy task without a failure.</summary>
+    private HashSet<string> RestartedApps => field ??=
+    [
+        .. Account.Kills
+            .Where(kill => kill is { IsAmidFailure: false, WasStuck: false }
+                && (kill.Task.IsReplaced || kill.Copy?.Older == kill.Task))
+            .Select(kill => kill.Task.App),
+    ];
+
+    /// <summary>The copies of healthy tasks since the baseline, by their apps.</summary>
+    private ILookup<string, ServiceCopy> Copies => field ??= Account.Copies
+        .Where(copy => !copy.IsReturn && copy.From >= Baseline.At)
+        .ToLookup(copy => copy.Older.App);
+
     public Ruling Rule(ServiceDifference difference)
     {
         var stated = Design.Of(difference.App.Name);
@@ -69,7 +83,7 @@ internal sealed record ServiceRules(
             DifferenceKind.Killed => OfKilled(difference.App, stated),
             DifferenceKind.Changed => OfChanged(difference, stated),
             DifferenceKind.Unhealthy => OfUnhealthy(difference, stated),
-            _ when HasStatedHealth || Design.ReplacesHealthyTasks is true => Ruling.Pass,
+            _ when HasStatedHealth || MayRestartAllKilled() => Ruling.Pass,
             _ => new(RulingKind.Unclear, Describe(ProblemKind.AccountFull, difference.App, [])),
         };
     }
@@ -154,9 +168,10 @@ internal sealed record ServiceRules(
 
         if (stated.Replicas is not null || Design.Replicas is not null || Settings.CountsServices)
         {
-            var guess = stated.Replicas is null && Design.Replicas is null;
+            var isGuessed = stated.Replicas is null && Design.Replicas is null;
+            var guess = isGuessed ? Guess.SameTasks : Guess.None;
 
-            return new(RulingKind.Owed, guess ? surplus with { Guess = Guess.SameTasks } : surplus);
+            return new(RulingKind.Owed, surplus with { Guess = guess });
         }
 
         var question = app.Before.IsOnEachAgent && IsOnEachAgent(app)
@@ -252,9 +267,8 @@ internal sealed record ServiceRules(
         }
 
         // A gang may launch its new tasks before it has killed the old ones.
-        var isGangRestart = stated.GangSize > 1 && Hits * (stated.GangSize - 1) >= Account.Copies
-            .Count(copy => !copy.IsReturn && copy.From >= Baseline.At
-                && copy.Older.App == app.Name);
+        var isGangRestart =
+            stated.GangSize > 1 && Hits * (stated.GangSize - 1) >= Copies[app.Name].Count();
 
         // While both tasks run, the row for work that runs twice decides.
         return copied.Copy is { Length: null } || (isGangRestart && older.IsKillAsked)
@@ -345,7 +359,7 @@ internal sealed record ServiceRules(
 
         // The task on a new agent may only seem to replace that of a lost one.
         if (changed.Part == VersionPart.Name && stated is { Versions: null, Replicas: null }
-            && app.Before.IsOnEachAgent && app.Renamed is [] && IsOnEachAgent(app))
+            && app.Before.IsOnEachAgent && app.Renamed.Count == 0 && IsOnEachAgent(app))
         {
             return Ask(problem, Questions.OfDaemon(app.Name, app.Wanted.Least));
         }
@@ -369,9 +383,10 @@ internal sealed record ServiceRules(
 
         return stated.KeepsUnhealthyTasks switch
         {
+            true => Ruling.Pass,
             false => new(RulingKind.Owed, problem),
-            null when !HasStatedHealth => Ask(problem, Questions.OfUnhealthy(unhealthy.App.Name)),
-            _ => Ruling.Pass,
+            null when HasStatedHealth => Ruling.Pass,
+            null => Ask(problem, Questions.OfUnhealthy(unhealthy.App.Name)),
         };
     }
 
@@ -397,15 +412,16 @@ internal sealed record ServiceRules(
 
     private static bool IsUpgraded(ServiceKill kill, AppState app) =>
         (app.Before.Upgrade is { } upgrade && (upgrade.IsOld(kill.Task) || !kill.Task.IsReplaced))
-        || (app.Before.Versions.FindChange(kill.Task) is null
-            && app.Live.MaxBy(task => task.LaunchedAt) is { } newest
-            && app.Before.Versions.FindChange(newest) is not null);
+        || (app.HasNewVersion && app.Before.Versions.FindChange(kill.Task) is null);
 
     /// <summary>Whether the framework restarts healthy tasks of an app by design.</summary>
     private bool MayRestart(AppState app, AppDesign stated) =>
-        Settings.MayReplaceTasks || (stated.ReplacesHealthyTasks ?? Account.Kills.Any(
-            kill => kill is { IsAmidFailure: false, WasStuck: false } && kill.Task.App == app.Name
-                && (kill.Task.IsReplaced || kill.Copy?.Older == kill.Task)));
+        Settings.MayReplaceTasks
+        || (stated.ReplacesHealthyTasks ?? RestartedApps.Contains(app.Name));
+
+    /// <summary>Whether a statement allows the kills and copies that fill the account.</summary>
+    private bool MayRestartAllKilled() => Account.FullApps.All(
+        app => Design.Of(app).ReplacesHealthyTasks is true);
 
     private bool IsOnEachAgent(AppState app) => app.IsOnEach(Simulator.AgentTable.All);
 

@@ -110,10 +110,6 @@ internal sealed class WorkCensus
         return [.. largest.Select(task => task.Id.Value)];
     }
 
-    /// <summary>The ids of the running tasks of each piece of work.</summary>
-    public IEnumerable<IEnumerable<string>> ListRunning() =>
-        _pieces.Select(piece => piece.Tasks.Where(Runs).Select(task => task.Id.Value));
-
     /// <summary>The names of the jobs and services whose task ended against the framework's will
     /// and has no live replacement.</summary>
     public IReadOnlyList<string> FindMissing()

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 /// poll then depends on the second: a pass between two failures, and unclear right after one. This
 /// line counts instead, and names only a problem that lasts.
 /// </summary>
-/// <param name="Verdict">Open, or weak once a difference was found.</param>
+/// <param name="Verdict">Open; weak or unclear once a difference was found.</param>
 /// <param name="Summary">Such as <c>so far 123 tasks hit, 120 recovered</c>; null to keep the
 /// usual one.</param>
 internal sealed record SoFarLine(Verdict Verdict, string? Summary)
