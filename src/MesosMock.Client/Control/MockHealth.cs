@@ -36,6 +36,16 @@ public sealed record MockHealth
     /// <summary>The account of its jobs in words; null if it has had none.</summary>
     public string? Jobs { get; init; }
 
+    /// <summary>How often a new job begins, or for how long none has; null without a flow of jobs.
+    /// </summary>
+    public string? Pace { get; init; }
+
+    /// <summary>Whether no new job has begun for unusually long.</summary>
+    public bool JobsStopped { get; init; }
+
+    /// <summary>Whether it still has a difference that makes its newest story unclear.</summary>
+    public bool Unclear { get; init; }
+
     /// <summary>Says that it is silent or its process is stopped; null if neither is so.</summary>
     public string? Silence { get; init; }
 }

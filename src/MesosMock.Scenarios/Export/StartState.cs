@@ -128,7 +128,7 @@ internal sealed class StartState
         var running = settled.Min(seen => seen.Running);
         HasNewNumber = _view.Options.Design.CountsAnApp() || stories.Exists(IsOfNewNumber);
         var isSame = HasNewNumber
-            ? !settled[0].MayGrow
+            ? !settled[0].IsStarting
             : settled.Concat(later).All(seen => !seen.MayGrow && seen.Services == work.Services);
         var hadAll = running == work.Services || main.Hits is not [];
 

@@ -73,6 +73,7 @@ internal static class StoryCopies
         IsFollowedByOtherWork = codec.Flag(source?.IsFollowedByOtherWork),
         KeepsNoTasks = codec.Flag(source?.KeepsNoTasks),
         HasAppOnEachAgent = codec.Flag(source?.HasAppOnEachAgent),
+        IsStarting = codec.Flag(source?.IsStarting),
         HasJobRule = codec.Flag(source?.HasJobRule),
         CannotEnd = codec.Flag(source?.CannotEnd),
         IsProbed = codec.Flag(source?.IsProbed),

@@ -15,7 +15,13 @@ public sealed class VictimTests
     {
         var plan = Only("half-the-agents").As(FrameworkKind.Service);
         var cluster = plan.Server.Cluster;
-        cluster = cluster with { Agents = [cluster.Agents[0] with { Count = 12 }] };
+        cluster = cluster with
+        {
+            Agents = [cluster.Agents[0] with { Count = 12 }],
+            Design = bug == Bug.WaitsForUnreachable
+                ? cluster.Design with { UnreachableWait = Questions.UsualWait }
+                : cluster.Design,
+        };
 
         var grade = await RunAsync(
             new(bug), plan with { Server = plan.Server with { Cluster = cluster } });

@@ -40,11 +40,11 @@ public sealed class AfterRecoveryTests
     }
 
     [Fact]
-    public void Another_app_that_is_added_before_the_recovery_is_no_problem()
+    public void Another_app_that_is_added_before_the_recovery_is_a_difference()
     {
         Launch("db.1", offer: 3);
 
-        Assert.Equal("", AwaitSteady());
+        Assert.Contains("the new app db runs 1 task", AwaitSteady());
     }
 
     [Theory]
@@ -54,7 +54,7 @@ public sealed class AfterRecoveryTests
         double firesAfter)
     {
         Assert.Equal("", AwaitSteady());
-        _cluster.Act("fault add call.status-noise call=revive");
+        _cluster.Act("fault add call.status-noise --max 1 call=revive");
         var steady = WaitExpression.Of(new SteadyQuestion());
         Assert.False(steady.IsMet(_cluster.Cluster));
         Pass(firesAfter);

@@ -16,13 +16,14 @@ internal sealed class ScriptedRun
     private Client? _client;
 
     /// <param name="statement">The keys of <c>[framework]</c>.</param>
-    public ScriptedRun(string statement = "")
+    /// <param name="runFor">The run time of each task.</param>
+    public ScriptedRun(string statement = "", string runFor = "never")
     {
         var traits = new FrameworkTraits
         {
             Create = (master, own, store) => _client = new(master, own, store, _launches),
         };
-        Hand = new(traits, JobAccountTests.OptionsOf("never", statement), seconds: 1);
+        Hand = new(traits, JobAccountTests.OptionsOf(runFor, statement), seconds: 1);
     }
 
     public HandRun Hand { get; }
@@ -35,6 +36,9 @@ internal sealed class ScriptedRun
 
     /// <summary>The container of each further task; null for none.</summary>
     public ContainerInfo? Container { get; set; }
+
+    /// <summary>The user of each further task; null for the framework's.</summary>
+    public string? User { get; set; }
 
     public Simulator Simulator => Hand.Cluster.Simulator;
 
@@ -99,6 +103,9 @@ internal sealed class ScriptedRun
                 _client?.LaunchesPod = true;
                 Launch(tasks);
                 break;
+            case ["stop-acknowledging"]:
+                _client?.Acknowledges = false;
+                break;
             case ["forget-id"]:
                 _client?.ForgetId();
                 break;
@@ -137,7 +144,7 @@ internal sealed class ScriptedRun
                 TaskId = new(parts[0].Split('@')[^1]),
                 AgentId = new(""),
                 Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
-                Command = new() { Value = parts.ElementAtOrDefault(1) ?? "v1" },
+                Command = new() { Value = parts.ElementAtOrDefault(1) ?? "v1", User = User },
                 Check = Check,
                 HealthCheck = HealthCheck,
                 Container = Container,
@@ -163,6 +170,8 @@ internal sealed class ScriptedRun
 
         /// <summary>Whether the waiting tasks are launched as one task group.</summary>
         public bool LaunchesPod { get; set; }
+
+        public bool Acknowledges { get; set; } = true;
 
         public void ForgetId()
         {
@@ -205,7 +214,7 @@ internal sealed class ScriptedRun
                 Id = subscribed.FrameworkId;
                 Send(CallType.Reconcile, call => call with { Reconcile = new() });
             }
-            else if (message.Update?.Status is { } status)
+            else if (message.Update?.Status is { } status && Acknowledges)
             {
                 AcknowledgeAtOnce(status);
             }

@@ -2,7 +2,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Judging;
 
-/// <summary>A replacement that has the right name, and lacks something else.</summary>
+/// <summary>The lost work runs again under its name, and something else is wrong.</summary>
 public sealed class WrongReplacementTests
 {
     private const string Asked = "Unclear VersionChanged";
@@ -29,21 +29,24 @@ public sealed class WrongReplacementTests
     }
 
     [Theory]
-    [InlineData(true, true, "Pass")]
-    [InlineData(false, true, Asked)]
-    [InlineData(true, false, Asked)]
-    public void A_replacement_keeps_its_volumes_and_its_health_check(
-        bool hasVolume, bool hasCheck, string expected)
+    [InlineData(true, true, "db", "Pass")]
+    [InlineData(false, true, "db", Asked)]
+    [InlineData(true, false, "db", Asked)]
+    [InlineData(true, true, "root", Asked)]
+    public void A_replacement_keeps_its_volumes_its_health_check_and_its_user(
+        bool hasVolume, bool hasCheck, string user, string expected)
     {
         Volume data = new() { Mode = VolumeMode.Rw, ContainerPath = "data", HostPath = "/srv" };
         var run = new ScriptedRun
         {
             Container = new() { Type = ContainerInfoType.Mesos, Volumes = [data] },
             HealthCheck = new() { Type = HealthCheckType.Tcp, Tcp = new() { Port = 80 } },
+            User = "db",
         };
         run.Play("launch db.1; wait 20; fail db.1");
         run.Container = hasVolume ? run.Container : null;
         run.HealthCheck = hasCheck ? run.HealthCheck : null;
+        run.User = user;
 
         Assert.Equal(expected, run.Play("launch db.2; wait 50").Outcome);
     }
@@ -60,5 +63,35 @@ public sealed class WrongReplacementTests
             .Play("launch job-1.a=convert/1 job-2.a=convert/2; wait 20; fail job-2.a");
 
         Assert.Equal(expected, run.Play($"launch job-2.b={command}; wait 130").Outcome);
+    }
+
+    [Theory]
+    [InlineData("", "Pass")]
+    [InlineData("stop-acknowledging", "Fail UpdateUnacknowledged")]
+    public void A_pass_waits_for_the_acknowledgements_of_the_recovery(string bug, string expected)
+    {
+        var run = new ScriptedRun().Play("launch web.1 web.2; wait 20; fail web.1; wait 1", bug);
+
+        Assert.Equal(expected, run.Play("launch web.3; wait 140").Outcome);
+    }
+
+    [Theory]
+    [InlineData("", true, "Pass")]
+    [InlineData("", false, "Unclear JobsStopped")]
+    [InlineData("apps.save.constant_flow = false", false, "Pass")]
+    [InlineData("apps.save.constant_flow = true", false, "Fail JobsStopped")]
+    public void One_kind_of_jobs_does_not_hide_the_end_of_another(
+        string statement, bool goesOn, string expected)
+    {
+        var run = new ScriptedRun(statement, runFor: "6s");
+        for (var job = 1; job <= 20; job++)
+        {
+            var isBefore = job <= 5;
+            var other = isBefore || goesOn ? $"save-{job}=save" : $"mail-{job + 50}=mail";
+            run.Play($"launch mail-{job}=mail {other}");
+            run.Play(job == 5 ? "fail save-5; launch save-5.2=save" : "", "wait 6");
+        }
+
+        Assert.Equal(expected, run.Outcome);
     }
 }

@@ -12,6 +12,7 @@ internal static class DifferenceText
     public static string Of(Problem problem, string tasks)
     {
         var app = problem.App is "" or AppDesign.All ? problem.Framework : problem.App;
+        var job = problem.Detail is "" ? "job" : $"job of {problem.Detail}";
         var found = Counts.Of((int)problem.Found, "task");
         var share = $"{app} runs {problem.Found:N0} of {Counts.Of((int)problem.Expected, "task")}";
 
@@ -40,7 +41,7 @@ internal static class DifferenceText
             ProblemKind.JobRetriedLate => JobsText.OfLateRetry(problem),
             ProblemKind.JobAbandoned =>
                 $"{problem.Framework} killed {tasks} when it came back, and did not run it again",
-            ProblemKind.JobsStopped => $"no new job has begun for {Time(problem.Found)}; "
+            ProblemKind.JobsStopped => $"no new {job} has begun for {Time(problem.Found)}; "
                 + $"before, {JobsText.OfPace(TimeSpan.FromSeconds(problem.Expected))}",
             ProblemKind.FewerJobs =>
                 $"{problem.Framework} runs {Counts.Of((int)problem.Found, "job")} at a time; "

@@ -131,6 +131,10 @@ internal sealed record SeenWork(
     public static SeenWork None { get; } =
         new(Running: 0, Services: 0, MayGrow: false, HasOnlyJobs: false, TimeSpan.Zero);
 
+    /// <summary>Whether it may have been amid its start. <see cref="MayGrow"/> also holds if its
+    /// number of tasks has changed later.</summary>
+    public bool IsStarting { get; init; }
+
     public WorkEnd End { get; init; }
 
     public bool HasFinishedJob { get; init; }

@@ -7,6 +7,11 @@ namespace MesosMock.Simulation.Judging;
 /// <param name="simulator">The cluster.</param>
 internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simulator)
 {
+    private readonly List<JobPace> _ofApps = account.Flow.FindPacesOfApps(until: simulator.Now);
+
+    // The apps among them that have begun no job since the mending.
+    private List<JobPace> _silentApps = [];
+
     // When the framework had mended the failure's newest step; null until then.
     private (Instant At, bool HadJobs)? _mended;
     private TimeSpan _waited;
@@ -25,8 +30,8 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
     /// <summary>How the flow differs from before; null for not at all, or not yet.</summary>
     public Problem? Difference { get; private set; }
 
-    private TimeSpan Patience =>
-        pace.FindPatience(account.RunTime, simulator.Clock.Speed) / simulator.Clock.Speed;
+    private TimeSpan Patience => _silentApps.Append(pace).Max(
+        one => one.FindPatience(account.RunTime, simulator.Clock.Speed) / simulator.Clock.Speed);
 
     /// <returns>Null if new jobs had no flow before a failure.</returns>
     public static FlowJudge? Begin(JobAccount account, Simulator simulator)
@@ -48,6 +53,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
     public void OnStep()
     {
         _mended = null;
+        _silentApps = [.. _ofApps];
         _waited = TimeSpan.Zero;
         _isProven = false;
         _isGivenUp = false;
@@ -67,7 +73,10 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
 
         var most = account.Flow.FindMostSince(since, needsFinish: hadJobs);
         var app = account.Flow.AppOf(pace.Newest);
-        _isProven = MayRunLow(design, app) || most >= pace.Level;
+        var flows = MayRunLow(design, app) || most >= pace.Level;
+        _silentApps.RemoveAll(one => MayRunLow(design, WorkLikeness.TitleOf(one.Newest))
+            || account.Flow.HasBegunSince(since, one.Newest));
+        _isProven = flows && _silentApps is [];
         if (_isProven)
         {
             Difference = null;
@@ -86,7 +95,12 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
         var isBusy = account.RunningTasks >= Math.Max(pace.Level, 1)
             && !account.Flow.HasFinishSince(since);
         _isGivenUp = isBusy || FindObstacle(framework, since) is not null;
-        Difference = _isGivenUp ? null : Describe(framework.Info.Name, app, most);
+        Difference = (_isGivenUp, flows) switch
+        {
+            (true, _) => null,
+            (_, true) => DescribeSilent(framework.Info.Name, _silentApps[0], since),
+            _ => Describe(framework.Info.Name, app, most),
+        };
     }
 
     private Doubt? FindObstacle(Framework framework, Instant since)
@@ -96,6 +110,20 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
         var tasks = new TaskSurvey(framework, simulator, isService: _ => false);
 
         return obstacles.Find(new(ProblemKind.NoTask, framework.Info.Name), tasks, sample.ToList);
+    }
+
+    private Problem DescribeSilent(string framework, JobPace silent, Instant since)
+    {
+        var app = WorkLikeness.TitleOf(silent.Newest);
+
+        return new(ProblemKind.JobsStopped, framework)
+        {
+            App = app,
+            Detail = app,
+            Found = (simulator.Now - since).TotalSeconds,
+            Expected = silent.Usual.TotalSeconds,
+            Question = Questions.OfFlow(app),
+        };
     }
 
     private Problem Describe(string framework, string app, int? most)

@@ -170,14 +170,12 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
         ? KeptPartOf(TaskVersion.ProgramOf(task.Info))
         : null;
 
-    /// <returns>Null unless this retry certainly runs another program than the lost launch.
-    /// </returns>
+    /// <returns>Null unless this retry runs another program than the lost launch.</returns>
     public ChangedRetry? CompareWithLost(TaskInfo retry)
     {
         var program = KeptPartOf(TaskVersion.ProgramOf(retry));
 
-        return IsCertain && job.Failed?._lostProgram is { } lost
-            && !TaskVersion.AreSamePrograms(program, lost)
+        return job.Failed?._lostProgram is { } lost && !TaskVersion.AreSamePrograms(program, lost)
             ? new(this, program, lost)
             : null;
     }

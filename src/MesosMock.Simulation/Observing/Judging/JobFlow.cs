@@ -19,6 +19,11 @@ internal sealed class JobFlow
     // A queue that refills its places has most of them taken on average.
     private const double EvenShare = 2.0 / 3;
 
+    // An app's jobs are regular if so many have begun, and no pause between them was much longer
+    // than another.
+    private const int RegularJobsMin = 3;
+    private const double RegularSpread = 1.5;
+
     private readonly Queue<FlowEvent> _events = new();
     private bool _hasFinish;
     private long _laterJobs;
@@ -83,6 +88,29 @@ internal sealed class JobFlow
         return new(begins[^1].NewJob ?? "", begins[^1].At, usual, gap, isEven ? most : 0);
     }
 
+    /// <summary>The pace of each app whose jobs have begun regularly beside those of another app,
+    /// which could hide their end.</summary>
+    public List<JobPace> FindPacesOfApps(Instant until)
+    {
+        var apps = _events.Where(one => one.At < until && one.NewJob is not null)
+            .GroupBy(one => WorkLikeness.TitleOf(one.NewJob ?? ""))
+            .Select(app => FindRegularPace([.. app.DistinctBy(one => one.At)]))
+            .OfType<JobPace>()
+            .Where(pace => until - pace.BeganAt <= RegularSpread * pace.Gap)
+            .ToList();
+
+        return apps.Count > 1 ? apps : [];
+    }
+
+    /// <summary>Whether a job of the same app as another one has begun after a moment.</summary>
+    public bool HasBegunSince(Instant since, string job)
+    {
+        var app = WorkLikeness.TitleOf(job);
+
+        return _events.Any(
+            one => one.At > since && one.NewJob is { } name && WorkLikeness.TitleOf(name) == app);
+    }
+
     /// <summary>The most tasks that have run side by side since a new job has followed a finish
     /// after a moment.</summary>
     /// <param name="since">The moment.</param>
@@ -94,6 +122,21 @@ internal sealed class JobFlow
         .Max(one => (int?)one.Live);
 
     public bool HasFinishSince(Instant since) => _events.Any(one => one.IsFinish && one.At > since);
+
+    private static JobPace? FindRegularPace(List<FlowEvent> begins)
+    {
+        if (begins.Count < RegularJobsMin)
+        {
+            return null;
+        }
+
+        var gaps = begins.Zip(begins.Skip(1), (first, next) => next.At - first.At).ToList();
+        var usual = (begins[^1].At - begins[0].At) / gaps.Count;
+
+        return gaps.Max() <= RegularSpread * gaps.Min()
+            ? new(begins[^1].NewJob ?? "", begins[^1].At, usual, gaps.Max(), Level: 0)
+            : null;
+    }
 
     private readonly record struct FlowEvent(Instant At, int Live, string? NewJob, bool IsFinish);
 }

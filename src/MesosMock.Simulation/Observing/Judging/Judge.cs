@@ -456,7 +456,8 @@ internal sealed class Judge
             ?? (silence is { Damage: Damage.Dead } ? silence : null)
             ?? FindRecentChange(Design.CalmTime)
             ?? _calls.FindFlood(Name)
-            ?? silence;
+            ?? silence
+            ?? (_recorder.IsInFailure ? _answers.FindOpenAcknowledgement(UnchangedFor) : null);
     }
 
     private Problem? ExamineWork(ExpectedWork workload)

@@ -157,6 +157,26 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         return new Problem(ProblemKind.UpdateUnacknowledged, Framework.Info.Name).About(subject);
     }
 
+    /// <summary>The calm time is shorter than the time for an acknowledgement, so a pass also waits
+    /// for those of the recovery. Later updates do not count, since they may never end.</summary>
+    /// <param name="unchangedFor">The real time since the last change of its services.</param>
+    public Problem? FindOpenAcknowledgement(TimeSpan unchangedFor)
+    {
+        var age = Durations.Max(unchangedFor - AnswerTime, AnswerTime) * simulator.Clock.Speed;
+        var isOpen = simulator.PendingStatuses.Views
+            .TakeWhile(wait => simulator.Now - wait.Since >= age)
+            .Any(wait => wait.FrameworkId == Framework.Id
+                && !(wait.Since <= Framework.ReregisteredAt)
+                && !simulator.Faults.Rules.Any(rule => rule.LastFiredAt >= wait.Since));
+
+        return isOpen
+            ? new(ProblemKind.RecentChange, Framework.Info.Name)
+            {
+                Detail = "it has not acknowledged an update yet",
+            }
+            : null;
+    }
+
     private Problem? FindSilence()
     {
         if (_silence is not { } silence || _holdsOffers || _hasAnsweredLate || !MustAnswer())

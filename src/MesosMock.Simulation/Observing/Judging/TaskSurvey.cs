@@ -81,6 +81,7 @@ internal sealed class TaskSurvey
             Running = running,
             Services = steady.Replicas,
             MayGrow = steady.Baseline.MayGrow || steady.Services.MayHaveOtherNumber,
+            IsStarting = steady.Baseline.MayGrow,
             StartTime = time,
             HasAppOnEachAgent = steady.Baseline.Apps.Any(app => app.IsOnEachAgent),
         };

@@ -12,6 +12,7 @@ internal enum VersionPart
     Environment,
     Executor,
     Labels,
+    User,
     Volumes,
     HealthCheck,
 
@@ -53,6 +54,7 @@ internal sealed partial class TaskVersion(IReadOnlyList<ClusterTask> tasks)
         VersionPart.Executor => TextOf(task.Info.Executor?.Command),
         VersionPart.Labels =>
             Join(task.Info.Labels?.Items.Select(label => $"{label.Key}={label.Value}")),
+        VersionPart.User => task.Info.Command?.User ?? "",
         VersionPart.Volumes =>
             Join(task.Info.Container?.Volumes.Select(volume => volume.ContainerPath)),
         VersionPart.HealthCheck => $"{task.Info.HealthCheck?.Type}",

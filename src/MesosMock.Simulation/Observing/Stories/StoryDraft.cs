@@ -315,7 +315,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         if (work is not null && End.Judgement.Verdict != Verdict.Fail && !hasSurplus)
         {
             _hasGrown |= work.MayGrow;
-            _work = work with { Running = _work?.Running ?? work.Running };
+            var first = _work ?? work;
+            _work = work with { Running = first.Running, IsStarting = first.IsStarting };
         }
     }
 
