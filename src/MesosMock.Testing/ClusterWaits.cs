@@ -11,7 +11,9 @@ namespace MesosMock.Testing;
 /// <summary>Waits for what a test expects, and reports what happened instead.</summary>
 internal sealed class ClusterWaits(ControlClient control, Uri url)
 {
-    private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromSeconds(5);
+    // The mock has just answered. If a busy computer ran into this limit, the test would get a
+    // cancellation in place of its report.
+    private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromMinutes(2);
 
     /// <summary>Default timeout of a wait, in real time.</summary>
     public required TimeSpan DefaultTimeout { get; init; }
