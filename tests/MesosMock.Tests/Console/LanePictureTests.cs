@@ -36,6 +36,19 @@ public sealed class LanePictureTests
     }
 
     [Theory]
+    [InlineData("uniform(0s,3s)")]
+    [InlineData("uniform(0s,6s)")]
+    [InlineData("uniform(0s,12s)")]
+    public void A_copy_shows_although_the_new_master_has_not_known_its_original(string back)
+    {
+        var console = new PlayedConsole(bug: Bug.RelaunchesWhenSubscribed);
+
+        console.Run.Act($"master failover --agents-back {back}", 0);
+
+        Assert.Matches("2{9,} +2 copies for", console.Wait(40).Press("8").Screen);
+    }
+
+    [Theory]
     [InlineData("executor-train.3f2a9c6c-retry3", 24, "executor-train.…c-retry3")]
     [InlineData("executor-train.3f2a9c6c-retry3", 19, "executor-train…try3")]
     [InlineData("3f2a9c6c-nightly-report", 19, "3f2a…nightly-report")]

@@ -273,7 +273,12 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         var frameworks = simulator.FrameworkTable.Known
             .Where(framework => framework.Info.Name == problem.Framework);
         var ids = problem.Tasks.Take(WorkLanes.TasksPerWorkMax).Select(id => new TaskId(id));
-        var found = frameworks.SelectMany(framework => ids.Select(framework.Tasks.Find));
+
+        // A framework may copy a task whose agent has not registered with a new master yet.
+        var awaited = frameworks.SelectMany(framework => framework.AwaitedTasks)
+            .IntersectBy(ids, task => task.Id);
+        var found = frameworks.SelectMany(framework => ids.Select(framework.Tasks.Find))
+            .Union(awaited);
         return [.. found.OfType<ClusterTask>().OrderBy(task => task.LaunchedAt)];
     }
 
