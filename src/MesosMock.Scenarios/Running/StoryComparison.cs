@@ -105,7 +105,7 @@ internal static class StoryComparison
     private static bool MayExplain(List<StepHit> hits, Judgement judgement)
     {
         var problem = judgement.Problem ?? judgement.Difference;
-        if (problem is not { Damage: Damage.Lost })
+        if (problem is not { Damage: Damage.Lost, IsOfFlow: false })
         {
             return problem is { IsExit: true };
         }

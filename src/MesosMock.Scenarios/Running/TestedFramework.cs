@@ -334,7 +334,8 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// names, or else all. A framework may also exit at its retry limit.</summary>
     public IReadOnlyList<ClusterTask> FindMissing(Problem? problem)
     {
-        if (_judge is null || problem is not { Damage: Damage.Lost or Damage.Dead })
+        if (_judge is null || problem is not { Damage: Damage.Lost or Damage.Dead }
+            || problem.IsOfFlow)
         {
             return [];
         }

@@ -130,6 +130,10 @@ internal sealed record FrameworkDesign
 
     public bool SpeaksOfJobs() => RetriesJobs is not null || RepeatsJobs is not null;
 
+    /// <summary>Whether an app has a key that only jobs have.</summary>
+    public bool HasAppOfJobs() => Apps.Any(one => one.Keys
+        is not { RetriesJobs: null, RepeatsJobs: null, MaxAttempts: null, ConstantFlow: null });
+
     private AppDesign OfOnly(string app) => Find(app).Over(Find(AppDesign.All));
 
     private AppDesign Find(string app) =>

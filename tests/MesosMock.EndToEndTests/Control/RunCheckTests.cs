@@ -39,7 +39,7 @@ public sealed class RunCheckTests
             RunAsync("agent-dies", Stated, NoRelaunch),
             RunAsync("agent-dies", $"{Stated}, unreachable_wait = '1s'", NoRelaunch));
 
-        AssertVerdicts(answers, "weak", "fail");
+        AssertVerdicts(answers, "unclear", "fail");
     }
 
     [LinuxFact(Linux.Processes)]

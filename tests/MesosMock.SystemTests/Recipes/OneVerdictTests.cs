@@ -7,6 +7,7 @@ public sealed class OneVerdictTests
 {
     private const string Cut = "agents partition agent(framework=*) --mode one --detect 1s";
     private const string Twice = "run for the same work";
+    private const string Waits = "Does it wait for unreachable tasks by design";
     private const string Missing = "did not run again|2 tasks running";
 
     private static readonly string[] IgnoresUnreachable = ["\"TASK_UNREACHABLE\", ", ""];
@@ -26,7 +27,9 @@ public sealed class OneVerdictTests
             InThreeWaysAsync(keepsCopy, 1, Twice),
             keepsCopy.ScenarioAsync(1, Twice, "{ never = 'call(TEARDOWN)' },"),
             InThreeWaysAsync(waitsForDeadAgent, 1, Missing),
-            InThreeWaysAsync(waitsForReturn, 0, "that it replaces tasks which stay unreachable"));
+            waitsForReturn.ExpectRecoveryAsync(1, $"unclear.*{Waits}"),
+            waitsForReturn.WaitAsync(4, Waits),
+            waitsForReturn.ScenarioAsync(4, Waits));
     }
 
     [FactWith("python3", "curl")]

@@ -51,7 +51,7 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
         }.AssertAsync(
             $"{Commands}\nstory 'recovered.*after 2 tries'; replay 1; touch mended; replay 2",
             exitCode: 0,
-            "replay, weak: .*web-1 did not run again after 2 tries.* replay, pass");
+            "replay, unclear: .*web-1 did not run again after 2 tries.* replay, pass");
 
     [FactWith("python3")]
     public Task A_ratio_of_the_file_hits_services_and_the_sample_recovers() =>

@@ -35,6 +35,19 @@ public sealed class GradeClusterTests
         Assert.Equal(expected, string.Join(' ', keys));
     }
 
+    [Theory]
+    [InlineData("apps.web.replicas = 3", false)]
+    [InlineData("apps.job.retries_jobs = true", true)]
+    [InlineData("apps.job.repeats_jobs = false", true)]
+    [InlineData("apps.job.max_attempts = 3", true)]
+    [InlineData("apps.job.constant_flow = true", true)]
+    public void A_key_on_the_jobs_of_an_app_lets_them_finish(string key, bool keepsRunTimes)
+    {
+        var design = Load($"[framework]\n{key}").Settings!.Server.Cluster.Design;
+
+        Assert.Equal(keepsRunTimes, GradeCluster.KeepsRunTimes(design, hasProbe: false));
+    }
+
     [Fact]
     public void Grade_and_its_scenarios_keep_an_executor_rule_but_drop_its_crash_setting()
     {

@@ -42,6 +42,33 @@ public sealed class FewerTasksTests
         Assert.Equal(expected, run.Outcome);
     }
 
+    [Theory]
+    [InlineData("launch log@e; wait 20", "")]
+    [InlineData("wait 20", "DaemonNotReplaced")]
+    public void The_loss_of_its_agent_does_not_excuse_a_daemon(string reaction, string expected)
+    {
+        var run = new ScriptedRun("timeout = '1m'\napps.log.replicas = 'per-agent'").Play(Daemon);
+        var agent = ShortId.Of(run.Framework.Tasks.Find(new("a"))!.Agent.Id.Value).ToString();
+        var judge = run.BeginJudge(new());
+
+        run.PlayBefore(judge, $"wait 20; fail a; {reaction}");
+        run.PlayBefore(judge, $"agents kill agent:{agent} --detect 1s; wait 20");
+
+        Assert.Equal(expected, string.Join(' ', judge.Differences.Select(one => one.Kind)));
+    }
+
+    [Theory]
+    [InlineData("agents add; disconnect", "log has no task on 1 agent")]
+    [InlineData("disconnect; launch log@e", "log has 5 tasks running, not 4")]
+    public void A_count_of_one_app_names_that_app(string script, string expected)
+    {
+        var run = new ScriptedRun("apps.log.replicas = 'per-agent'").Play(Daemon, "launch db@x");
+
+        run.Play("wait 20", script, "wait 20");
+
+        Assert.Equal(expected, run.Story.Judgement?.Problem?.Text);
+    }
+
     [Fact]
     public void A_daemon_has_not_grown_when_its_agent_is_back_after_the_verdict()
     {

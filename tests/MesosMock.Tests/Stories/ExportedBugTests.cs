@@ -186,10 +186,10 @@ public sealed class ExportedBugTests
 
             bool IsWell() => run.Stories.Skip(count).All(
                 story => story is
-                    {
-                        Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed,
-                        Judgement.IsAsked: false,
-                    }
+                {
+                    Outcome: StoryOutcome.Recovered or StoryOutcome.Unharmed,
+                    Judgement.IsAsked: false,
+                }
                     || story.Judgement?.Doubt?.Kind
                         is DoubtKind.TakenOver or DoubtKind.NotInjected);
             for (var waited = 0; waited < 150 && (waited < 15 || !IsWell()

@@ -76,6 +76,32 @@ public sealed class StoryComparisonTests
         }
     }
 
+    [Theory]
+    [InlineData(false, false)]
+    [InlineData(true, true)]
+    [Trait(Tier.Name, Tier.Fast)]
+    public void More_lost_tasks_explain_a_missing_task_but_no_smaller_flow(
+        bool isOfFlow, bool counts)
+    {
+        var text = Steps.Replace("FAILED\" }", "FAILED\", together = 1 }") + "a = ['FAILED']";
+        var story = ScenarioReader.Read("a.toml", text, ScenarioOverrides.None).Scenario!;
+        var hit = new StepHit(story.Steps[1], Tasks: 2, AgentsWithTasks: 1, HasPair: true)
+        {
+            Harm = new(Tasks: 2, Agents: 0),
+        };
+        var kind = isOfFlow ? ProblemKind.FewerJobs : ProblemKind.WorkMissing;
+        var problem = new Problem(kind, "shop") { Found = 2, Expected = 3 };
+        StepResult[] steps =
+        [
+            new(story.Steps[1], "", new(Verdict.Pass)),
+            new(story.Steps[2], "", new(Verdict.Fail, problem)),
+        ];
+
+        var match = StoryComparison.Compare(story, told: [], [hit], steps);
+
+        Assert.Equal(counts, match.LetsCount(isGreen: false));
+    }
+
     [Fact]
     public async Task An_export_passes_after_the_framework_has_gained_PARTITION_AWARE()
     {

@@ -457,6 +457,7 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
         var update = end.Update;
         var later = Wire.After(end.First).ToList();
         if (result is { FirstSort: { } first, Facts.Victim: { } sort }
+            && result.Reason is not CheckReason.FailedLiveness
             && new TaskEnds(first).Replaced.Exists(other => other.Update.State == update.State))
         {
             return new(result, new Mistake(MistakeKind.IgnoredSort, sort.Text), update);

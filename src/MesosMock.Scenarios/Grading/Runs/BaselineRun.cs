@@ -249,7 +249,8 @@ internal sealed class BaselineRun(GradePlan plan, TestBed bed, IGradeListener li
         var seen = LastRun.Framework;
         if (facts.AbortReason is null && !seen.HasExited)
         {
-            var isStated = seen.HasStatedHealth || plan.Design.SpeaksOfJobs();
+            var isStated = seen.HasStatedHealth || plan.Design.SpeaksOfJobs()
+                || (seen.HasJobs && plan.Design.HasAppOfJobs());
             if (seen is { HasJobs: true, Replicas: 0 })
             {
                 const string Ending = "all its tasks end";

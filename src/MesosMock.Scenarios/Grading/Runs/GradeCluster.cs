@@ -57,6 +57,7 @@ internal static class GradeCluster
     /// ends, since only the user can state which task terminations the framework expects.</summary>
     public static bool KeepsRunTimes(FrameworkDesign design, bool hasProbe) => hasProbe
         || design.SpeaksOfJobs()
+        || design.HasAppOfJobs()
         || design is { Healthy: not null } or { Kind: FrameworkKind.Queue };
 
     /// <summary>One warning for each kind of key in the configuration file that <c>grade</c>
@@ -85,10 +86,14 @@ internal static class GradeCluster
             }
 
             var kind = pattern ?? row.Path;
+            var remedy = RunTimeKeys.Any(key => key.Matches(row.Path))
+                ? $"; to test these jobs, state {FrameworkDesign.RetriesJobsKey} in "
+                    + $"[{FrameworkDesign.Table}]"
+                : "";
             if (warnedKinds.Add(kind))
             {
                 yield return $"{row.Source}: {row.Path} is ignored, like all keys that "
-                    + "inject failures, end tasks, write files or set addresses";
+                    + $"inject failures, end tasks, write files or set addresses{remedy}";
             }
         }
     }

@@ -26,6 +26,8 @@ internal static class DifferenceText
             ProblemKind.ReplacedLate => $"{app} lacked a task for {Time(problem.Found)}",
             ProblemKind.WaitedForReturn =>
                 $"{app} lacked a task for {Time(problem.Found)}, until its agent came back",
+            ProblemKind.DaemonNotReplaced =>
+                $"{app} lacked a task for {Time(problem.Found)}, until its agent failed, too",
             ProblemKind.VersionChanged => $"{tasks} {problem.Detail}",
             ProblemKind.UpgradeUnfinished => $"the upgrade of {app} is unfinished: "
                 + $"{problem.Found} of {problem.Expected} tasks are old",

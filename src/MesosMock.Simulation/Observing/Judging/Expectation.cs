@@ -40,7 +40,8 @@ internal sealed record Expectation
     /// has stated replicas, and may be until one of them finishes.</summary>
     public bool MayTakeJobsAsServices => !AreAllTasksJobs
         && (Stated.Replicas is not null
-            || !(Seen.HasFinishedJob || IsHealthStated || Stated.SpeaksOfJobs()));
+            || !(Seen.HasFinishedJob || IsHealthStated || Stated.SpeaksOfJobs()
+                || Stated.HasAppOfJobs()));
 
     /// <summary>Whether the framework may leave or exit with 0 once its work is done. No run can
     /// show that a queue will never end, so only a stated one must stay.</summary>

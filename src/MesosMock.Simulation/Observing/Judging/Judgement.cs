@@ -152,6 +152,9 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
         is ProblemKind.HealthyTaskKilled or ProblemKind.HealthyTaskCopied
         or ProblemKind.VersionChanged;
 
+    /// <summary>Whether the problem is about the new jobs, and so about no failed task.</summary>
+    public bool IsOfFlow => Kind is ProblemKind.JobsStopped or ProblemKind.FewerJobs;
+
     /// <summary>Whether the framework has left, or its process has ended.</summary>
     public bool IsExit => Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
 
@@ -177,7 +180,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
         ProblemKind.JobAbandoned or ProblemKind.JobsStopped or ProblemKind.FewerJobs
             or ProblemKind.WaitedForReturn or ProblemKind.ReplacedLate
             or ProblemKind.DaemonLostAgent or ProblemKind.FewerAfterKills
-            or ProblemKind.FewerAfterUpgrade => Damage.Lost,
+            or ProblemKind.FewerAfterUpgrade or ProblemKind.DaemonNotReplaced => Damage.Lost,
 
         // An unmet statement names tasks only if they are known to do the same work.
         ProblemKind.Unhealthy or ProblemKind.ProbeFailed when Tasks is not [] => Damage.Twice,
@@ -261,6 +264,10 @@ internal enum ProblemKind
     AppGrown,
     CopyLasted,
     CopyNotKilled,
+
+    /// <summary>A daemon lacked its task on an agent, until a later failure took that agent.
+    /// </summary>
+    DaemonNotReplaced,
     JobRetriedLate,
     DaemonLostAgent,
     FewerAfterUpgrade,

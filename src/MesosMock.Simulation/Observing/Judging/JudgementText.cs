@@ -132,12 +132,15 @@ internal static class JudgementText
             ProblemKind.NotSubscribed => $"{name} is not subscribed",
             ProblemKind.StreamSilent => $"the stream of {name} is silent",
             ProblemKind.NoTask => "no task runs",
+            ProblemKind.WorkMissing when problem is { Tasks: [], Detail: not "" } => problem.Detail,
             ProblemKind.WorkMissing when problem.Tasks is [] => running,
             ProblemKind.WorkMissing when problem.Detail is not "" =>
                 $"{tasks} did not run again, {problem.Detail}",
             ProblemKind.WorkMissing when problem.Expected == 0 => $"{tasks} did not run again",
             ProblemKind.WorkMissing => $"{tasks} did not run again: {running}",
             ProblemKind.WorkTwice => $"{tasks} run for the same work",
+            ProblemKind.TooManyTasks when problem.Detail is not "" =>
+                $"{problem.Detail} has {running}",
             ProblemKind.TooManyTasks => running,
             ProblemKind.HealthyTaskKilled => $"{name} killed a healthy task: {tasks}",
             ProblemKind.HealthyTaskCopied => $"{name} launched the same work twice: {tasks}",

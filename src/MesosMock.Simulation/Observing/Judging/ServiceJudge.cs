@@ -318,6 +318,12 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             lasting.Ruling = rules.OfWait(before.App, lasting.Time);
             lasting.HasLasted = true;
         }
+        else if (!lasting.HasLasted && !isReplaced && rules.OfLostAgent(before.App, lasting.Time)
+            is { Kind: not RulingKind.Pass } unreplaced)
+        {
+            lasting.Ruling = unreplaced;
+            lasting.HasLasted = true;
+        }
 
         return lasting.HasLasted;
     }
@@ -404,7 +410,15 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             Guess = mayStillRun ? Guess.ReplacesUnreachable : guess,
         };
 
-        return names.Count == lack ? missing.About(presence.LabelsOf(names)) : missing;
+        if (names.Count == lack)
+        {
+            return missing.About(presence.LabelsOf(names));
+        }
+
+        // A daemon may lack a task on one agent and have two on another, so its number says little.
+        return apps is [var only] && _design.Of(only.Name).Replicas is { IsPerAgent: true }
+            ? missing with { Detail = $"{only.Name} has no task on {Counts.Of(lack, "agent")}" }
+            : missing;
     }
 
     /// <returns>No names unless they are certain. If two equal tasks were lost and one launch has

@@ -102,6 +102,18 @@ internal sealed record ServiceRules(
         return stated.UnreachableWait is null ? new(RulingKind.Unclear, wait) : Ruling.Pass;
     }
 
+    /// <summary>A task was not replaced in the time of a pass, and is no longer wanted.</summary>
+    public Ruling OfLostAgent(AppState app, TimeSpan time)
+    {
+        var lack = Describe(ProblemKind.DaemonNotReplaced, app, []) with
+        {
+            Found = time.TotalSeconds,
+        };
+        return Design.Of(app.Name).Replicas is { IsPerAgent: true }
+            ? new(RulingKind.Unclear, lack)
+            : Ruling.Pass;
+    }
+
     private static bool MayHaveSeveral(AppState app, AppDesign stated) =>
         app.Before.Tasks.Count <= 1 && stated.Replicas is { Count: not (0 or 1) };
 
@@ -192,8 +204,9 @@ internal sealed record ServiceRules(
             return new(RulingKind.Owed, isGuessed ? surplus : problem);
         }
 
-        var isFree = HasStatedHealth && (Baseline.Replicas <= 1
-            || !twice.Tasks[^1].IsLaunchedAmidFailure || stated.ReplacesHealthyTasks is true);
+        var isRestart = stated.ReplacesHealthyTasks is true && !IsNew(twice.Tasks[0]);
+        var isFree = HasStatedHealth
+            && (Baseline.Replicas <= 1 || !twice.Tasks[^1].IsLaunchedAmidFailure || isRestart);
         var mayGrow = Baseline.MayGrow || Baseline.Replicas < Design.Replicas;
         var isNextReplica = MayHaveSeveral(twice.App, stated)
             || (!twice.App.Before.HasOwnNames && mayGrow);
@@ -433,6 +446,7 @@ internal sealed record ServiceRules(
         {
             Found = kind == ProblemKind.TooManyTasks ? app.Running : expected - app.Lack,
             Expected = expected,
+            Detail = kind == ProblemKind.TooManyTasks && app.Running < Running ? app.Name : "",
         };
 
     private Problem Describe(ProblemKind kind, AppState app, IReadOnlyList<ClusterTask> tasks) =>
