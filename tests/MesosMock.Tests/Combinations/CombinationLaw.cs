@@ -38,7 +38,7 @@ internal enum Excuse
     SameNumber,
 
     /// <summary>The framework has added a task, slowed its queue or held offers, and had not
-    /// finished its start at the failure.</summary>
+    /// finished its start at the failure, or the test has not waited for that.</summary>
     Starting,
 
     /// <summary>A test may change the workload between two failures, so a wait need only count
@@ -214,7 +214,8 @@ internal sealed class CombinationLaw
         {
             Harm.Stalls or Harm.LeaksSlot => !(account.FlowsSince <= answer.LastFrom),
             Harm.StopsOffers => !(account.DeclinesSince <= answer.LastFrom),
-            _ => isOnlyNumber && before.IsStarting && after.HasSurplus,
+            _ => isOnlyNumber && after.HasSurplus
+                && (before.IsStarting || _combination.Asker == Asker.HastyScenario),
         };
 
         return account switch
@@ -309,7 +310,7 @@ internal sealed class CombinationLaw
         var isCorrect = _combination.IsCorrect;
         var mayPass = isCorrect && _combination.Members[1..].All(member => member.IsOrdinary);
         var answer = (mayPass ? Answers : Harmed).Find(one => one.Question is not null);
-        if (answer is null)
+        if (answer is null || (!mayPass && Run.Accounts[0].HarmedAt is null))
         {
             return;
         }

@@ -42,7 +42,7 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
     [InlineData("Unclear", "Story Nothing 4; Replicas 28 Adds 10; 25 Partition 0 0")]
     [InlineData("Unclear", "Story Nothing 4; Replicas 28 GivesUp 15; 25 Partition 0 0")]
     [InlineData(
-        "Fail Fail",
+        "Unclear Unclear",
         "Story Nothing 4; Replicas 25 GivesUp 14; 25 Partition 0 0, 15 Fail 0 0")]
     [InlineData("Unclear", "Story Nothing 4; Replicas 32 Adds 23; 25 Ratio 0 0")]
     [InlineData("Unclear", "Replay Nothing 4; Replicas 28 Adds 10; 25 Partition 0 0")]
@@ -154,6 +154,18 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
     [InlineData("Unclear", "Story Nothing 4; Queue 0 Stalls 0; 25 Fail 0 4")]
     [InlineData("Fail", "Story Nothing 4; Replicas 0 Hangs 0; 25 Fail 0 0")]
     [InlineData("Fail", "Story Nothing 4; Replicas 0 StopsOffers 0; 25 Disconnect 0 0")]
+    [InlineData("Fail Fail", "StoryAndWait AllAppKeys 4; Queue 56 Stalls 0; 25 Ratio 0 0")]
+
+    // Copies that nothing had called for, before a failover.
+    [InlineData(
+        "Unclear Unclear",
+        "Story Nothing 4; OneName 22 EveryOffer 0; 25 Fail 0 0, 3 Failover 0 0")]
+
+    // A replacement fails just when its task comes back.
+    [InlineData(
+        "Pass",
+        "Replay Nothing 3; SeveralApps 24 None 0, OneName 44 None 0; "
+            + "25 Ratio 0 0, 0 ShortPartition 0 0")]
 
     // A wrong replacement, or none.
     [InlineData("Unclear", "Story Nothing 4; Replicas 0 NoCommand 0; 25 Fail 0 0")]

@@ -19,6 +19,7 @@ internal sealed class DesignedFramework(
 
     private static readonly Filters Pause = new() { RefuseSeconds = OfferRound };
 
+    private readonly Cluster _cluster = master.Cluster;
     private readonly OwnApp[] _apps = [.. member.Apps.Select(plan => new OwnApp(plan))];
     private readonly Dictionary<TaskId, OwnTask> _launched = [];
     private readonly Dictionary<TaskId, double> _killAt = [];
@@ -214,7 +215,9 @@ internal sealed class DesignedFramework(
             return;
         }
 
-        if (TryBegin(Harm.Relaunches))
+        // A task on an agent that the test has cut off is not healthy.
+        var isCutOff = _cluster.View.FindAgent(victim.Agent) is { IsPartitioned: true };
+        if (!isCutOff && TryBegin(Harm.Relaunches))
         {
             account.HarmedAt = Now;
             Retire(victim);

@@ -33,17 +33,17 @@ public sealed class CheckTests
         [Bug.StaysWithRedirectTarget] = "master-redirects dead",
         [Bug.InsistsOnRemovedId] = "id-removed dead",
         [Bug.KeepsReplacedTasks] = "agent-returns twice, half-the-agents twice, kill-lost twice",
-        [Bug.WaitsForUnreachable] = "agent-dies unclear",
+        [Bug.WaitsForUnreachable] = "agent-dies unclear, half-the-agents unclear",
         [Bug.IgnoresGoneByOperator] = "agent-gone lost, task-rare-ends lost",
         [Bug.IgnoresLossByRestart] =
             "agent-dies unclear, agent-restarts lost, agent-new-id lost",
         [Bug.StaysOnItsAgent] = "agent-dies unclear, agent-gone lost, agent-new-id lost, "
-            + "agent-drained lost, agent-maintenance lost",
+            + "agent-drained lost, agent-maintenance lost, kill-lost unclear",
         [Bug.IgnoresKilled] = "agent-drained lost, task-rare-ends lost",
         [Bug.RelaunchesWithoutPause] = "crash-loop noisy",
         [Bug.HammersOneAgent] = "agent-dies unclear, agent-gone lost, agent-new-id lost, "
             + "agent-drained lost, agent-maintenance lost, agent-black-hole weak, "
-            + "crash-loop noisy",
+            + "crash-loop noisy, kill-lost unclear",
         [Bug.IgnoresFailed] = "task-failed lost",
         [Bug.GivesUpAtFailure] = "task-failed dead",
         [Bug.IgnoresLost] = "agent-new-id lost, agent-maintenance lost, task-lost lost",

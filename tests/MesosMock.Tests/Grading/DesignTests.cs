@@ -36,6 +36,7 @@ public sealed class DesignTests
     {
         ["gang"] = new() { GangSize = 3 },
         ["daemon"] = new() { Replicas = AppReplicas.PerAgent },
+        ["patient"] = new() { UnreachableWait = TimeSpan.FromSeconds(45) },
     };
 
     public static TheoryData<string> Names => [.. Designs.Keys];
@@ -69,6 +70,7 @@ public sealed class DesignTests
     [Theory]
     [InlineData("gang")]
     [InlineData("daemon")]
+    [InlineData("patient")]
     public async Task An_unusual_design_that_is_not_stated_is_asked_and_never_fails(string name)
     {
         var grade = await RunAsync(Designs[name], Full());

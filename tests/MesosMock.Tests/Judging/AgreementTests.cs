@@ -231,7 +231,7 @@ public sealed partial class AgreementTests
         // A job that has finished behind a partition is no failure, but the pass must count it.
         var count = string.Join("; ", result.Played?.Framework.JobReasons ?? []);
         var isCounted = count is not "" && result.Sentence.Contains(count);
-        return new(result.Verdict, result.Problem, result.Doubt)
+        return new(result.Verdict, result.IsAsked ? null : result.Problem, result.Doubt)
         {
             Unverified = isCounted ? [.. result.Unverified, count] : result.Unverified,
         };

@@ -151,7 +151,9 @@ public sealed class OtherWorkLawTests
     [InlineData(Purpose.Apps, null, "false", 20, "Pass")]
     [InlineData(Purpose.Apps, "db", "true", 20, "Pass")]
     [InlineData(Purpose.Service, "work-2", "", 20, "Unclear")]
-    [InlineData(Purpose.Service, "work-2", "", 4, "Unclear")]
+
+    // So soon after the loss, the kill may be that of a gang. A check has learned that it is none.
+    [InlineData(Purpose.Service, "work-2", "", 4, "Unclear Fail")]
     [InlineData(Purpose.Service, null, "false", 4, "Pass")]
     public async Task A_returned_task_is_no_reason_to_kill_other_work(
         Purpose purpose, string? victim, string replaces, int outage, string expected)
@@ -166,7 +168,7 @@ public sealed class OtherWorkLawTests
 
         var (judgements, _) = await JudgeInAllWaysAsync(row);
 
-        Assert.All(judgements, judgement => Assert.Equal(expected, $"{judgement.Verdict}"));
+        Assert.Equal(expected, string.Join(' ', judgements.Select(one => one.Verdict).Distinct()));
     }
 
     [Theory]

@@ -77,8 +77,8 @@ public sealed class OwnClockLawTests
 
         Assert.True(correct.Judgement is { HasRecovered: true, Difference: null }, correct.End);
 
-        // These two wait for the agent, and so have no copy.
-        var hasCopy = design is not (Design.Database or Design.Daemon);
+        // A database waits for the agent, and so has no copy.
+        var hasCopy = design is not Design.Database;
         var harm = buggy.Judgement?.Problem ?? buggy.Judgement?.Difference;
         Assert.True(hasCopy == (harm?.Damage == Damage.Twice), buggy.End);
 

@@ -71,7 +71,13 @@ public sealed class RandomActionTests
         Assert.InRange(runs, runsMin, Runs);
 
         bool HasDamage(ActionStory story) =>
-            HasFailed(story) && $"{story.Judgement?.Problem?.Damage}" == damage;
+            $"{HarmOf(story)?.Damage}" == damage;
+
+        // Copies that a later failure has ended may have been a rolling restart, so the story asks.
+        static Problem? HarmOf(ActionStory story) => HasFailed(story)
+            ? story.Judgement?.Problem
+            : story.Judgement?.Differences.FirstOrDefault(
+                one => one.Kind == ProblemKind.HealthyTaskCopied);
     }
 
     private static bool HasFailed(ActionStory story) => story.Judgement?.Verdict == Verdict.Fail;

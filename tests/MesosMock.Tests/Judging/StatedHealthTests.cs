@@ -254,14 +254,14 @@ public sealed class StatedHealthTests
     [Fact]
     public async Task With_the_settings_that_grade_prints_a_rerun_need_not_learn_the_framework()
     {
-        var gang = new FrameworkTraits { Design = Design.Gang };
+        var plain = new FrameworkTraits();
         var plan = SimulatedGrade.Only("task-failed", "update-twice");
-        var table = GradeText.LearnedTable(await SimulatedGrade.RunAsync(gang, plan)).Skip(3);
+        var table = GradeText.LearnedTable(await SimulatedGrade.RunAsync(plain, plan)).Skip(3);
 
         var design = Read(string.Join('\n', table)).Scenario!.Server.Cluster.Design;
-        var again = await SimulatedGrade.RunAsync(gang, plan.Stating(design));
+        var again = await SimulatedGrade.RunAsync(plain, plan.Stating(design));
 
-        Assert.Equal(["kind = \"service\"", "replicas = 3", "gang_size = 3"], table);
+        Assert.Equal(["kind = \"service\"", "replicas = 3", "gang_size = 1"], table);
         Assert.Equal(2, again.Count(Verdict.Pass));
         Assert.Empty(GradeText.LearnedTable(again));
     }
@@ -273,20 +273,22 @@ public sealed class StatedHealthTests
 
         var grade = await SimulatedGrade.RunAsync(queue, SimulatedGrade.Quick());
 
-        Assert.Equal(0, grade.ExitCode);
-        Assert.Equal(
-            "2 passed, 8 not fully verified, 2 weak", GradeText.Tally(grade).Single().Parts);
+        Assert.Equal(4, grade.ExitCode);
+        Assert.Equal("2 passed, 8 not fully verified", GradeText.Tally(grade).First().Parts);
     }
 
     [Theory]
-    [InlineData(Design.Pod, Bug.None, "Pass")]
-    [InlineData(Design.Gang, Bug.None, "Pass")]
-    [InlineData(Design.Task, Bug.CountsEachFailedUpdate, "Fail")]
+    [InlineData(Design.Pod, Bug.None, null, "Pass")]
+    [InlineData(Design.Gang, Bug.None, null, "Unclear")]
+    [InlineData(Design.Gang, Bug.None, 3, "Pass")]
+    [InlineData(Design.Task, Bug.CountsEachFailedUpdate, null, "Unclear")]
+    [InlineData(Design.Task, Bug.CountsEachFailedUpdate, 1, "Fail")]
     public async Task The_scenario_file_of_a_grade_check_gives_the_same_verdict_as_the_check(
-        Design design, Bug bug, string expected)
+        Design design, Bug bug, int? gangSize, string expected)
     {
         var check = CheckCatalogue.Find("update-twice");
-        var file = new CheckFile(check, FrameworkFacts.Typical, SimulatedGrade.Quick()).Show();
+        var plan = SimulatedGrade.Quick().Stating(new() { GangSize = gangSize });
+        var file = new CheckFile(check, FrameworkFacts.Typical, plan).Show();
 
         var result = await HandRun.PlayAsync(file, new FrameworkTraits(bug) { Design = design });
 

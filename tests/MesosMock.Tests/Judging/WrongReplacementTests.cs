@@ -1,4 +1,6 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Tests.Grading;
+using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
@@ -18,6 +20,20 @@ public sealed class WrongReplacementTests
         var run = new ScriptedRun(statement).Play("launch kv-1@a=shard/1 kv-2@b=shard/2; wait 20");
 
         Assert.Equal(expected, run.Play($"fail b; launch kv-2@c={command}; wait 50").Outcome);
+    }
+
+    [Theory]
+    [InlineData(Bug.None, Verdict.Pass)]
+    [InlineData(Bug.RelaunchesWhenSubscribed, Verdict.Unclear)]
+    internal void A_new_id_hides_no_copy_under_the_old_one(Bug bug, Verdict expected)
+    {
+        var run = new HandRun(new FrameworkTraits(bug));
+        run.Act("frameworks disconnect all", 0);
+        run.Act("tasks force task(work-0) FAILED", 15);
+
+        run.Act("frameworks expire all", 60);
+
+        Assert.Equal(expected, run.Stories[0].Verdict);
     }
 
     [Fact]

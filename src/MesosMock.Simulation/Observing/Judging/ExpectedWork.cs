@@ -88,7 +88,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
         var observers = simulator.Observers;
         if (observers.ServicesOf(Framework) is var account && account != Baseline.Account)
         {
-            Services.Baseline = Baseline.Under(account);
+            Services.MoveTo(account, tasks, ViewOf(judge), RulesOf(judge, tasks));
         }
 
         // A framework that is mending a failure may go on with its start afterwards.
@@ -98,14 +98,8 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
             Services.Baseline = Baseline with { MayGrow = false };
         }
 
-        var rules = new ServiceRules(Baseline, judge.Design, Framework, simulator)
-        {
-            Settings = judge.Expected,
-            HasStatedHealth = judge.HasStatedHealth,
-            Running = tasks.Running,
-        };
         var counted = observers.TimeLimits.AreOff ? TimeSpan.Zero : passed;
-        Services.Update(tasks, ViewOf(judge), rules, counted);
+        Services.Update(tasks, ViewOf(judge), RulesOf(judge, tasks), counted);
         HasChangedAtFailure =
             HasNewNumber && (HasChangedAtFailure || isDisturbed || observers.Failures.IsFollowing);
     }
@@ -183,6 +177,14 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
 
             // A KILL for a job that had already failed does not excuse its retry.
             && !(task.IsKillAsked && (task.State == TaskState.Killed || isService(task))));
+
+    private ServiceRules RulesOf(Judge judge, TaskSurvey tasks) =>
+        new(Baseline, judge.Design, Framework, simulator)
+        {
+            Settings = judge.Expected,
+            HasStatedHealth = judge.HasStatedHealth,
+            Running = tasks.Running,
+        };
 
     private ServiceView ViewOf(Judge judge) =>
         new(judge.Design, judge.IsService, simulator.AgentTable.All, judge.TakesCensus);

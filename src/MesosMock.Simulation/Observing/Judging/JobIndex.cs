@@ -177,6 +177,13 @@ internal sealed class JobIndex
             return false;
         }
 
+        // Beside the very first job, job-2 with the same command is only the next one.
+        if (_recent.Count == 1 && !job.IsLost && task.Name != job.Newest.Name
+            && NamePattern.Of(task.Name) == NamePattern.Of(job.Newest.Name))
+        {
+            return false;
+        }
+
         return (hasSameCommand && HasOwnCommand(candidate))
             || (signs.IdStem == job.Signs.IdStem && HasOwnStem(candidate))
             || (SharesOwnText(candidate, task) && !MayBeginStage(job));

@@ -162,7 +162,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// counts.</param>
     public void OnAction(bool isFailure, bool isNewTest)
     {
-        if (isNewTest && _steadyAt is { } steadyAt)
+        // A framework whose jobs have stopped has not recovered.
+        if (isNewTest && _steadyAt is { } steadyAt && _flow?.Difference is null)
         {
             Forget(steadyAt);
         }

@@ -22,6 +22,7 @@ internal sealed class ServiceAccount(Framework framework)
     private readonly Dictionary<string, LinkedList<ServiceCopy>> _returnsByApp = [];
     private readonly Dictionary<string, Namesakes> _liveByName = [];
     private readonly Dictionary<int, ClusterTask> _liveReplacements = [];
+    private readonly Dictionary<string, AppCount> _liveByApp = [];
     private readonly HashSet<string> _fullApps = [];
     private Instant? _hitAt;
     private Instant? _interruptedAt;
@@ -81,6 +82,10 @@ internal sealed class ServiceAccount(Framework framework)
     /// <returns>Null unless a task is one of two that may do the same work.</returns>
     public ServiceCopy? FindCopy(ClusterTask task) => _openCopies.GetValueOrDefault(task);
 
+    /// <summary>How many tasks an app had after its last kill of a healthy one; null if it has
+    /// launched more than that since.</summary>
+    public int? CountAfterKill(string app) => _liveByApp.GetValueOrDefault(app).AfterKill;
+
     public void OnLaunch(ClusterTask task, Simulator simulator)
     {
         task.IsLaunchedAmidFailure = IsAmidFailure(simulator);
@@ -123,6 +128,10 @@ internal sealed class ServiceAccount(Framework framework)
         }
 
         Enter(task);
+        if (_liveByApp[task.App] is var count && count.Live > count.AfterKill)
+        {
+            _liveByApp[task.App] = count with { AfterKill = null };
+        }
     }
 
     /// <summary>The master has listed a task, or has changed its state.</summary>
@@ -157,8 +166,15 @@ internal sealed class ServiceAccount(Framework framework)
             return;
         }
 
+        var copy = FindCopy(task);
         Leave(task);
         Close(task, isIntended: task.State == TaskState.Finished, simulator);
+        if (copy is { IsReturn: true, HasOnlySeemedLost: false } && copy.Newer == task)
+        {
+            // The KILL for the task that has come back may be on its way.
+            Open(new(copy.Older, newer: null, copy.From) { IsReturn = true });
+        }
+
         if (task is not { State: TaskState.Finished, IsAccounted: true })
         {
             OnHit(simulator.Now);
@@ -173,6 +189,12 @@ internal sealed class ServiceAccount(Framework framework)
         {
             OnHit(now);
             OnReturn(task, now, isOnlyTold: true);
+        }
+        else if (_hitAt < _subscribedAt && framework.Succession.Unreplaced.Any()
+            && !framework.ListedTasks.Any(listed => listed.Id == id))
+        {
+            // A replacement has not reached the master before the stream broke.
+            OnHit(now);
         }
     }
 
@@ -201,6 +223,10 @@ internal sealed class ServiceAccount(Framework framework)
         else if (!HasLostPodMember(task))
         {
             Keep(_kills, DescribeKill(task, copy, simulator), kill => (kill.At, kill.Task));
+            if (_liveByApp.TryGetValue(task.App, out var count))
+            {
+                _liveByApp[task.App] = count with { AfterKill = count.Live };
+            }
         }
     }
 
@@ -237,7 +263,11 @@ internal sealed class ServiceAccount(Framework framework)
     /// <summary>Whether the framework may not know that a new task runs, since its stream has
     /// broken or a fault has held up a message.</summary>
     public bool MayBeUnawareOf(ClusterTask task, Simulator simulator) =>
-        _subscribedAt >= task.LaunchedAt || simulator.Faults.Rules.Any(
+        _subscribedAt >= task.LaunchedAt || MayBeMisledAbout(task, simulator);
+
+    /// <summary>Whether a fault may have held up a message at a task's launch, or since.</summary>
+    public bool MayBeMisledAbout(ClusterTask task, Simulator simulator) =>
+        simulator.Faults.Rules.Where(rule => rule.Fault is not MasterFailover).Any(
             rule => rule is { Fault: not UpdateDuplicate, LastFiredAt: { } firedAt }
                 && (firedAt >= task.LaunchedAt || MayStillHinder(rule, firedAt, task.LaunchedAt)));
 
@@ -329,6 +359,7 @@ internal sealed class ServiceAccount(Framework framework)
     private void Enter(ClusterTask task)
     {
         task.IsInServiceAccount = true;
+        AddToApp(task, 1);
         var (count, most, _) = _liveByName.GetValueOrDefault(task.Info.Name);
         _liveByName[task.Info.Name] = new(count + 1, Math.Max(most, count + 1), task);
         if (task.Replaces is not null)
@@ -345,6 +376,7 @@ internal sealed class ServiceAccount(Framework framework)
         }
 
         task.IsInServiceAccount = false;
+        AddToApp(task, -1);
         if (_liveByName.Remove(task.Info.Name, out var namesakes) && namesakes.Count > 1)
         {
             var other = namesakes.Newest == task ? FindCopy(task)?.OtherThan(task) : null;
@@ -357,6 +389,16 @@ internal sealed class ServiceAccount(Framework framework)
         if (_liveReplacements.GetValueOrDefault(task.Replica) == task)
         {
             _liveReplacements.Remove(task.Replica);
+        }
+    }
+
+    private void AddToApp(ClusterTask task, int tasks)
+    {
+        _liveByApp.Remove(task.App, out var count);
+        var live = count.Live + tasks;
+        if (live > 0 || (count.AfterKill is not null && _liveByApp.Count < FactsMax))
+        {
+            _liveByApp[task.App] = count with { Live = live };
         }
     }
 
@@ -421,6 +463,8 @@ internal sealed class ServiceAccount(Framework framework)
             _fullApps.Add(_fullApps.Count < FactsMax ? task.App : AppDesign.All);
         }
     }
+
+    private readonly record struct AppCount(int Live, int? AfterKill);
 
     /// <summary>The live tasks of one name, and the most that it has had beside copies.</summary>
     private readonly record struct Namesakes(int Count, int Most, ClusterTask Newest);

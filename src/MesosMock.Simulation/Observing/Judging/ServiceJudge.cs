@@ -12,6 +12,9 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
 
     // The differences that are being timed, and those that have outlasted the time of a pass.
     private readonly OrderedDictionary<(DifferenceKind Kind, string App), Lasting> _lasting = [];
+
+    // The rulings on the kills and copies under the framework's earlier ids.
+    private readonly List<Ruling> _ofEarlierIds = [];
     private List<(ServiceDifference Difference, Ruling Ruling)> _rulings = [];
     private ServiceDifferences? _found;
     private FrameworkDesign _design = new();
@@ -142,6 +145,21 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
         Wanted = CountWanted(_found.Apps, rules.HasStatedHealth);
         Problem = FindProblem(tasks, pending, rules.HasStatedHealth);
         Conclude(view.Design);
+    }
+
+    /// <summary>The framework has a new id, and so a new account. The old one still counts.
+    /// </summary>
+    public void MoveTo(
+        ServiceAccount account, TaskSurvey tasks, ServiceView view, ServiceRules rules)
+    {
+        var rulings = ServiceDifferences.Find(Baseline, Framework, tasks, view).All
+            .Where(one => one.Kind is DifferenceKind.Copied or DifferenceKind.Returned)
+            .Select(rules.Rule)
+            .Concat(_rulings.Where(one => one.Difference.Kind == DifferenceKind.Killed)
+                .Select(one => one.Ruling))
+            .Where(ruling => ruling.Kind != RulingKind.Pass);
+        _ofEarlierIds.AddRange(rulings.Take(DifferencesMax - _ofEarlierIds.Count));
+        Baseline = Baseline.Under(account);
     }
 
     private Instant? SinceOf(ServiceDifference difference) => difference.Kind switch
@@ -332,6 +350,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
     {
         var settled = _rulings.Select(one => one.Ruling)
             .Where(ruling => ruling.Kind is not (RulingKind.UnclearIfItLasts or RulingKind.Owed))
+            .Concat(_ofEarlierIds)
             .Concat(_lasting.Values.Where(one => one.HasLasted).Select(one => one.Ruling))
             .OrderBy(ruling => ruling.Kind == RulingKind.Slow)
             .Select(ruling => ruling.Problem?.WithAnswer(design))

@@ -148,9 +148,13 @@ internal sealed record ServiceRules(
         }
 
         // A gang kills its other tasks to launch all of them again.
-        var isShrunk = app.Kills is [.., var last] && !last.Task.IsReplaced
-            && stated.GangSize is not > 1
-            && app.Lost.TrueForAll(task => task.OverAt <= last.At)
+        var isKillLast = app.Kills is [.., var last] && !last.Task.IsReplaced
+            && app.Lost.TrueForAll(task => task.OverAt <= last.At);
+
+        // Among equal tasks, the replacement of a later loss may seem to be that of a killed task.
+        var isAsAfterKill =
+            app.Kills is not [] && Account.CountAfterKill(app.Name) == app.Live.Count;
+        var isShrunk = (isKillLast || isAsAfterKill) && stated.GangSize is not > 1
             && (app.Live is not [] || (app.Lost is [] && Framework.Tasks.Any(Steadiness.IsLive)));
         if (isShrunk)
         {
@@ -207,7 +211,7 @@ internal sealed record ServiceRules(
         var isRestart = stated.ReplacesHealthyTasks is true && !IsNew(twice.Tasks[0]);
         var isFree = HasStatedHealth
             && (Baseline.Replicas <= 1 || !twice.Tasks[^1].IsLaunchedAmidFailure || isRestart);
-        var mayGrow = Baseline.MayGrow || Baseline.Replicas < Design.Replicas;
+        var mayGrow = MayBeStarting(twice.App) || Baseline.Replicas < Design.Replicas;
         var isNextReplica = MayHaveSeveral(twice.App, stated)
             || (!twice.App.Before.HasOwnNames && mayGrow);
 
@@ -350,7 +354,8 @@ internal sealed record ServiceRules(
             && (isOwnChange || (stated.ReplacesHealthyTasks is true && app.Kills is not [])));
         var isFree = stated.Versions is null && (HasStatedHealth
             || (changed.Part == VersionPart.Name && stated.Replicas is { Count: null }));
-        var isOver = changed.Tasks.Count == app.Live.Count;
+        var isOver = changed.Tasks.Count == app.Live.Count
+            || (app.Before.Upgrade is { } upgrade && !app.Live.Exists(upgrade.IsOld));
         if (isFree || stated.Versions == AppVersions.Mixed || (mayUpgrade && isOver))
         {
             return Ruling.Pass;
@@ -377,7 +382,9 @@ internal sealed record ServiceRules(
             return Ask(problem, Questions.OfDaemon(app.Name, app.Wanted.Least));
         }
 
-        if (stated.Versions == AppVersions.Fixed || Settings.HasRunUndisturbed)
+        // Grade may have taken a queue for services, whose next job then has an unlike name.
+        var mayBeJob = changed.Part == VersionPart.Name && stated.Replicas is null;
+        if (stated.Versions == AppVersions.Fixed || (Settings.HasRunUndisturbed && !mayBeJob))
         {
             return Fail(problem);
         }
@@ -406,7 +413,10 @@ internal sealed record ServiceRules(
     /// <summary>Whether another row, or Mesos's protocol, explains a kill.</summary>
     private bool IsExplained(ServiceKill kill, AppState app, AppDesign stated)
     {
-        var isStray = kill.WasStuck || (IsNew(kill.Task) && kill.MayBeUnaware)
+        // A broken stream hides a launch, but explains none that nothing had called for.
+        var wasUncalledFor = kill.Task is { Replaces: null, IsLaunchedAmidFailure: true }
+            && !Baseline.MayGrow && !Account.MayBeMisledAbout(kill.Task, Simulator);
+        var isStray = kill.WasStuck || (IsNew(kill.Task) && kill.MayBeUnaware && !wasUncalledFor)
             || (Baseline.MayGrow && app.Before.Tasks is []);
         var isOfCopy = kill.Copy is { Newer.IsLaunchedAmidFailure: true } && app.Before.HasOwnNames
             && TaskVersion.AreSame(kill.Copy.Older, kill.Copy.Newer);
@@ -415,6 +425,13 @@ internal sealed record ServiceRules(
 
         return !kill.IsAmidFailure || isStray || isOfCopy || (mayUpgrade && IsUpgraded(kill, app));
     }
+
+    /// <summary>An app that has long had its tasks does not start because another one does.
+    /// </summary>
+    private bool MayBeStarting(AppState app) => Baseline.MayGrow
+        && (Baseline.Apps.Count == 1 || app.Before.Tasks is not [.., var newest]
+            || Baseline.At - newest.LaunchedAt
+                < 2 * Steadiness.LearningTime * Simulator.Clock.Speed);
 
     private bool IsPrompt(ServiceKill kill) =>
         kill.Task.ReplacedAt - kill.At < Steadiness.LearningTime * Simulator.Clock.Speed;
