@@ -379,11 +379,11 @@ internal sealed class ServiceAccount(Framework framework)
         AddToApp(task, -1);
         if (_liveByName.Remove(task.Info.Name, out var namesakes) && namesakes.Count > 1)
         {
-            var other = namesakes.Newest == task ? FindCopy(task)?.OtherThan(task) : null;
+            var other = FindCopy(task)?.OtherThan(task);
             _liveByName[task.Info.Name] = new(
                 namesakes.Count - 1,
                 other is null ? namesakes.Most : namesakes.Count - 1,
-                other ?? namesakes.Newest);
+                namesakes.Newest == task ? other ?? task : namesakes.Newest);
         }
 
         if (_liveReplacements.GetValueOrDefault(task.Replica) == task)
