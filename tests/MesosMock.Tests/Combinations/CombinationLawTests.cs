@@ -171,6 +171,22 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
     [InlineData("Unclear", "Story Nothing 4; Replicas 0 NoCommand 0; 25 Fail 0 0")]
     [InlineData("Unclear", "Wait Nothing 3; ServicesAndJobs 0 Forgets 0; 25 Kill 0 0")]
 
+    // A later action hides no harm.
+    [InlineData(
+        "Fail Fail", "StoryAndWait Nothing 4; ServicesAndJobs 34 RepeatsJob 0; 25 Ratio 0 0")]
+    [InlineData(
+        "Fail", "Wait Nothing 3; ShrinkingPool 25 None 0, Queue 26 RepeatsJob 0; 25 Ratio 1 0")]
+    [InlineData(
+        "Unclear",
+        "HastyScenario Nothing 4; SeveralApps 22 EveryOffer 0; "
+            + "25 Partition 0 0, 2 Fail 0 0, 23 Failover 0 0")]
+
+    // A stated flow counts before the jobs have shown their pace.
+    [InlineData("Fail", "HastyScenario ConstantFlow 4; Queue 42 Stalls 0; 25 Fail 0 0")]
+    [InlineData("Pass", "HastyScenario ConstantFlow 4; Queue 42 None 0; 25 Fail 0 0")]
+    [InlineData(
+        "Fail", "Replay ConstantFlow 4; ServicesAndJobs 51 Stalls 0; 25 EndlessPartition 0 4")]
+
     // A statement counts after a failed task, too.
     [InlineData("Fail", "Story GangSize 4; Replicas 0 RestartsAll 0; 25 Fail 0 0")]
     [InlineData("Fail", "Story ReplacesHealthyTasks 4; Replicas 0 EveryOffer 0; 25 Fail 0 0")]

@@ -170,6 +170,14 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             return Recovery.Failed(failure);
         }
 
+        // Each failure has its own baseline, and its story has what differs from that.
+        var failures = simulator.Observers.Failures;
+        var after = question.Policy.IsPrecondition ? null : question.FailuresAfter;
+        if (after is not null && failures.FindWorkDoneTwice(after.Value) is { } twice)
+        {
+            return Recovery.Failed(twice);
+        }
+
         var others = AreStoriesOpen ? judges.OfHit.Where(IsOfOtherFramework) : [];
         var ofOthers = others.Select(other => Recovery.Decide(other.History, question)).ToList();
         if (ofOthers.Find(other => other.SoFar is null) is { } unsteady)
@@ -177,10 +185,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             return unsteady;
         }
 
-        // Each failure has its own baseline, and its story has the differences from that.
-        var ofStories = question is { FailuresAfter: { } after, Policy.IsPrecondition: false }
-            ? simulator.Observers.Failures.FindDifferences(after)
-            : [];
+        var ofStories = after is null ? [] : failures.FindDifferences(after.Value);
         var ofBystanders = ofOthers.Select(other => other.SoFar)
             .Prepend(judges.BystanderVerdict)
             .OfType<Judgement>()

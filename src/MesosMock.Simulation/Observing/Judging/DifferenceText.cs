@@ -43,6 +43,8 @@ internal static class DifferenceText
             ProblemKind.JobRetriedLate => JobsText.OfLateRetry(problem),
             ProblemKind.JobAbandoned =>
                 $"{problem.Framework} killed {tasks} when it came back, and did not run it again",
+            ProblemKind.JobsStopped when problem.Expected == 0 =>
+                $"no new {job} has begun for {Time(problem.Found)}",
             ProblemKind.JobsStopped => $"no new {job} has begun for {Time(problem.Found)}; "
                 + $"before, {JobsText.OfPace(TimeSpan.FromSeconds(problem.Expected))}",
             ProblemKind.FewerJobs =>

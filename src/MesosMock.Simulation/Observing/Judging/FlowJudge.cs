@@ -33,15 +33,23 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
     private TimeSpan Patience => _silentApps.Append(pace).Max(
         one => one.FindPatience(account.RunTime, simulator.Clock.Speed) / simulator.Clock.Speed);
 
-    /// <returns>Null if new jobs had no flow before a failure.</returns>
-    public static FlowJudge? Begin(JobAccount account, Simulator simulator)
+    /// <returns>Null if new jobs had no flow before a failure, and the user has stated none.
+    /// </returns>
+    public static FlowJudge? Begin(JobAccount account, FrameworkDesign design, Simulator simulator)
     {
         var now = simulator.Now;
-        var pace = account.Flow.FindPace(until: now);
+        var speed = simulator.Clock.Speed;
+        if (account.Flow.FindPace(until: now) is { } pace
+            && now - pace.BeganAt < pace.FindPatience(account.RunTime, speed))
+        {
+            return new(account, pace, simulator);
+        }
 
-        return pace is not null
-            && now - pace.BeganAt < pace.FindPatience(account.RunTime, simulator.Clock.Speed)
-            ? new(account, pace, simulator)
+        // A stated flow whose pace is not known has the whole time limit for its next job.
+        var gap = (design.Timeout ?? Steadiness.RecoveryTimeout) / 2 * speed;
+        return account.Flow is { Newest: { } job, BeganAt: { } beganAt }
+            && design.Of(account.Flow.AppOf(job)).ConstantFlow is true
+            ? new(account, new(job, beganAt, Usual: TimeSpan.Zero, gap, Level: 0), simulator)
             : null;
     }
 

@@ -17,6 +17,10 @@ internal interface IInjectedFailures
 
     /// <summary>The differences of the stories after a journal entry.</summary>
     IEnumerable<Problem> FindDifferences(long after);
+
+    /// <summary>The work done twice that has failed a story after a journal entry; null for none.
+    /// No later recovery takes it back.</summary>
+    Problem? FindWorkDoneTwice(long after);
 }
 
 /// <summary>How far the injected failures have got. A failure is named by the journal entry of its

@@ -34,6 +34,9 @@ internal sealed class JobFlow
     /// <summary>When the newest job began; null before the first.</summary>
     public Instant? BeganAt { get; private set; }
 
+    /// <summary>The name of the newest job; null before the first.</summary>
+    public string? Newest { get; private set; }
+
     /// <param name="at">The present.</param>
     /// <param name="live">How many jobs run now.</param>
     /// <param name="newJob">The name of the job that has begun; null for none.</param>
@@ -43,6 +46,7 @@ internal sealed class JobFlow
         _hasFinish |= isFinish;
         _laterJobs += _hasFinish && newJob is not null ? 1 : 0;
         BeganAt = newJob is null ? BeganAt : at;
+        Newest = newJob ?? Newest;
         _events.Enqueue(new(at, live, newJob, isFinish));
         if (_events.Count > EventsMax)
         {
@@ -144,7 +148,7 @@ internal sealed class JobFlow
 /// <summary>How new jobs have come, in the cluster's time.</summary>
 /// <param name="Newest">The name of the newest job.</param>
 /// <param name="BeganAt">When that began.</param>
-/// <param name="Usual">The average time from one job to the next.</param>
+/// <param name="Usual">The average time from one job to the next; zero if unknown.</param>
 /// <param name="Gap">The longest such time.</param>
 /// <param name="Level">How many jobs ran side by side; 0 unless that number was even.</param>
 internal sealed record JobPace(

@@ -181,7 +181,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         _wasBusy = _failedAt is null ? Account.IsBusy(simulator.Now) : _wasBusy;
         if (FollowsFlow && (_flow is null || (_failedAt is null && !_flow.IsOpen)))
         {
-            _flow = FlowJudge.Begin(Account, simulator);
+            _flow = FlowJudge.Begin(Account, _design, simulator);
         }
 
         _flow?.OnStep();

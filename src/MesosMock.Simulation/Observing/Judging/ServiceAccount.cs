@@ -124,6 +124,7 @@ internal sealed class ServiceAccount(Framework framework)
             {
                 IsReturn = back is not null || isAway || IsAtRisk(older),
                 HasOnlySeemedLost = back?.HasOnlySeemedLost ?? true,
+                MayBeUnaware = MayBeUnawareOf(older, simulator),
             });
         }
 
@@ -515,6 +516,10 @@ internal sealed class ServiceCopy(ClusterTask older, ClusterTask? newer, Instant
     /// <summary>Whether the older task has not come back: it is at risk, its agent is away, or an
     /// update about it was not true.</summary>
     public bool HasOnlySeemedLost { get; init; }
+
+    /// <summary>Whether the framework may not have known the older task when it launched the newer.
+    /// </summary>
+    public bool MayBeUnaware { get; init; }
 
     /// <summary>Whether its app has had too many tasks while both ran. That shows a copy where no
     /// sign links the two.</summary>

@@ -257,7 +257,7 @@ internal sealed record ServiceRules(
         var mayBeStarting = !app.Before.HasOwnNames && Baseline.MayGrow;
         var isNextReplica = MayHaveSeveral(app, stated)
             || (mayBeStarting && (!isInterrupted || Baseline.Apps.Count == 1));
-        var mayBeUnaware = IsNew(older) && Account.MayBeUnawareOf(older, Simulator)
+        var mayBeUnaware = IsNew(older) && copied.Copy is { MayBeUnaware: true }
             && !(mayBeStarting && copied.Copy is { Length: null });
         if (!newer.IsLaunchedAmidFailure || isNextReplica || mayBeUnaware
             || MayRestart(app, stated))

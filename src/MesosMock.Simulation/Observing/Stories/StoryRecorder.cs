@@ -114,6 +114,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         .SelectMany(story => story.End.Differences)
         .Where(difference => !difference.IsOnlySlow);
 
+    public Problem? FindWorkDoneTwice(long after) => _stories.OfActions
+        .Where(story => story.Head.Sequence > after && story.End.Judgement.Verdict == Verdict.Fail)
+        .Select(story => story.End.Judgement.Problem)
+        .FirstOrDefault(problem => problem is { IsFinal: true, Damage: Damage.Twice });
+
     /// <summary>Remembers the full length of the outages that are about to be shortened.</summary>
     public void BeforeShortening() => Progress.BeforeShortening();
 
