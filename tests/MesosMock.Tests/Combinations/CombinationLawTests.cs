@@ -56,6 +56,7 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
     [InlineData(
         "Pass", "Story Nothing 4; Replicas 87 None 0, Replicas 39 Crashes 0; 25 Disconnect 0 0")]
     [InlineData("Unclear", "Wait Nothing 4; Replicas 49 None 0, Replicas 30 Adds 0; 25 Fail 1 0")]
+    [InlineData("Unclear", "Wait Nothing 4; Queue 29 None 0, Queue 75 LeaksSlot 0; 25 Fail 1 0")]
 
     // A kept copy that a ratio ends, or that makes up for a scale-down.
     [InlineData(

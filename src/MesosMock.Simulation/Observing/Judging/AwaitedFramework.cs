@@ -185,6 +185,13 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             return unsteady;
         }
 
+        var awaitingFlow = others.Where(other => other.Jobs.AwaitsFlow)
+            .Select(other => Recovery.Decide(other.History, question));
+        if (awaitingFlow.FirstOrDefault(other => !other.IsFinal) is { } unproven)
+        {
+            return unproven;
+        }
+
         var ofStories = after is null ? [] : failures.FindDifferences(after.Value);
         var ofBystanders = ofOthers.Select(other => other.SoFar)
             .Prepend(judges.BystanderVerdict)
