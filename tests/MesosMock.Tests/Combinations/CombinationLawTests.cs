@@ -184,6 +184,8 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
 
     // A stated flow counts before the jobs have shown their pace.
     [InlineData("Fail", "HastyScenario ConstantFlow 4; Queue 42 Stalls 0; 25 Fail 0 0")]
+    [InlineData(
+        "Fail", "Scenario ConstantFlow 4; ServicesAndJobs 25 LeaksSlot 0; 25 ShortPartition 0 0")]
     [InlineData("Pass", "HastyScenario ConstantFlow 4; Queue 42 None 0; 25 Fail 0 0")]
     [InlineData(
         "Fail", "Replay ConstantFlow 4; ServicesAndJobs 51 Stalls 0; 25 EndlessPartition 0 4")]

@@ -18,6 +18,9 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
     private bool _isProven;
     private bool _isGivenUp;
 
+    /// <summary>False if only a statement says that the jobs have a flow.</summary>
+    public bool HasPace => pace.Usual > TimeSpan.Zero;
+
     /// <summary>Whether the verdict waits for further jobs.</summary>
     public bool IsWaiting => _mended is not null && IsOpen;
 

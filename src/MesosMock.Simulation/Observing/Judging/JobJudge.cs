@@ -179,7 +179,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     public void OnStep()
     {
         _wasBusy = _failedAt is null ? Account.IsBusy(simulator.Now) : _wasBusy;
-        if (FollowsFlow && (_flow is null || (_failedAt is null && !_flow.IsOpen)))
+        var mayKnowMore = _flow is null or { HasPace: false, Difference: null };
+        if (FollowsFlow && (mayKnowMore || (_failedAt is null && _flow is { IsOpen: false })))
         {
             _flow = FlowJudge.Begin(Account, _design, simulator);
         }

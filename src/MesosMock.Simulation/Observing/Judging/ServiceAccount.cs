@@ -380,7 +380,10 @@ internal sealed class ServiceAccount(Framework framework)
         AddToApp(task, -1);
         if (_liveByName.Remove(task.Info.Name, out var namesakes) && namesakes.Count > 1)
         {
-            var other = FindCopy(task)?.OtherThan(task);
+            var copy = FindCopy(task);
+            var endsCopy =
+                namesakes.Newest == task || copy is { Newer.IsLaunchedAmidFailure: true };
+            var other = endsCopy ? copy?.OtherThan(task) : null;
             _liveByName[task.Info.Name] = new(
                 namesakes.Count - 1,
                 other is null ? namesakes.Most : namesakes.Count - 1,
