@@ -18,6 +18,9 @@ internal sealed class RatioValues(TimeProvider time)
     private ClusterView? _view;
     private long? _changeSentAt;
 
+    // The setting whose typed value no snapshot has shown yet; null for none.
+    private string? _typedKey;
+
     /// <summary>The six ratios that share 100%, as integers.</summary>
     public int[] Shares => [.. RatioRow.Shares.Select(WholeOf)];
 
@@ -45,13 +48,18 @@ internal sealed class RatioValues(TimeProvider time)
         {
             foreach (var (key, value) in view.RatioValues)
             {
+                if (_values.GetValueOrDefault(key) != value)
+                {
+                    OnChanged(key);
+                }
+
                 _values[key] = value;
             }
         }
     }
 
-    /// <summary>Forgets the ratio values from before the edit, because another row is
-    /// selected.</summary>
+    /// <summary>Ends the edit, so that a later value for a time returns to the present one.
+    /// </summary>
     public void Leave() => _valuesBeforeEdit.Clear();
 
     /// <summary>Whether a row's setting needs finite capacity, while the cluster's capacity is
@@ -208,6 +216,19 @@ internal sealed class RatioValues(TimeProvider time)
         }
     }
 
+    /// <summary>An undo, a timer or another user ends the edit.</summary>
+    private void OnChanged(string key)
+    {
+        if (key == _typedKey)
+        {
+            _typedKey = null;
+        }
+        else
+        {
+            _valuesBeforeEdit.Remove(key);
+        }
+    }
+
     /// <summary>Whether a value repeats a ratio of the file that spares the services.</summary>
     private bool AddsServices(RatioRow row, RatioValue value) =>
         value is RatioValue.Share { Value: > 0 }
@@ -256,6 +277,7 @@ internal sealed class RatioValues(TimeProvider time)
         }
 
         _valuesBeforeEdit.TryAdd(row.Key, _values[row.Key]);
+        _typedKey = row.Key;
         context.Act(line + EveryOption(row, every));
     }
 

@@ -171,7 +171,13 @@ internal static class StatusLine
         var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
         HashSet<string> shown = [];
         var byIsRatio = view.ActiveChanges.ToLookup(item => item.Ratio is not null);
-        var others = byIsRatio[false].OrderBy(item => item.Kind != ActiveChangeKind.Clock);
+        var others = byIsRatio[false].GroupBy(item => (item.Kind, item.Rule, item.SharedText))
+            .Select(alike => alike.First() with
+            {
+                Text = alike.Key.SharedText,
+                Until = alike.Max(item => item.Until),
+            })
+            .OrderBy(item => item.Kind != ActiveChangeKind.Clock);
         foreach (var item in others.Concat(JoinRatios([.. byIsRatio[true]], namedRatios)))
         {
             var text = namesFaults && item.Kind == ActiveChangeKind.Fault

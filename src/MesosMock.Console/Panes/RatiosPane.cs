@@ -209,6 +209,12 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     private void OpenForm(RatioRow row, int first, ConsoleContext context)
     {
+        // Only the key for a time turns the last change into a temporary one.
+        if (first != DurationField)
+        {
+            _values.Leave();
+        }
+
         var value = _values.TextOf(row);
         var duration = first == DurationField ? "30s" : "";
         var span = $"such as 30s or 5m, then back to {_values.LastingOf(row)}";

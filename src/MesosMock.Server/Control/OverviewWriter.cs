@@ -210,7 +210,7 @@ internal sealed class OverviewWriter(
         json.WriteString("note"u8, change.Note);
         json.WriteString(
             "left"u8, change.Until is { } end ? SpanText.Countdown(end - view.Now) : null);
-        json.WriteString("end_action"u8, change.EndLine);
+        json.WriteString("end_action"u8, change.KeyLine);
     }
 
     private void WriteTimeline(Timeline? timeline)

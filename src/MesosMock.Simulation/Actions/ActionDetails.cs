@@ -100,13 +100,6 @@ internal sealed record SettingChange(
 
     /// <summary>How long the new values last; null for good.</summary>
     public TimeSpan? Length { get; init; }
-
-    /// <summary>All settings after an undo of the action.</summary>
-    public EmulationValues AfterUndo { get; init; } = Before;
-
-    /// <summary>How often each setting hit running services before; null if it did not.</summary>
-    public IReadOnlyDictionary<EmulationSetting, TimeSpan?> FormerIntervals { get; init; } =
-        new Dictionary<EmulationSetting, TimeSpan?>();
 }
 
 /// <summary>How agents start with new settings.</summary>

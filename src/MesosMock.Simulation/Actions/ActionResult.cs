@@ -51,12 +51,16 @@ internal sealed record ActionOutcome
     /// <summary>The line that undoes the action; null if the catalogue has none.</summary>
     public string? UndoAction { get; init; }
 
-    /// <summary>Whether the action still has an effect to undo; null if a dry run of its undo
-    /// action can tell.</summary>
+    /// <summary>Whether the action's values still hold, also if it has only ended something; null
+    /// if a dry run of its undo line can tell.</summary>
     public Func<bool>? IsInEffect { get; init; }
 
-    /// <summary>What the action has switched on; nothing if it has only ended something.</summary>
-    public ActionEffect[] Effects { get; init; } = [];
+    /// <summary>The failures that the action has begun, all of one kind.</summary>
+    public ActiveFailure[] Begun { get; init; } = [];
+
+    /// <summary>Whether something lasts that is no failure, but that the undo key takes back; null
+    /// if the action has nothing of that kind.</summary>
+    public Func<bool>? Lasts { get; init; }
 
     /// <summary>Whether the action can be undone; as in the catalogue unless set.</summary>
     public UndoKind Undo { get; init; }
@@ -68,7 +72,15 @@ internal sealed record ActionOutcome
 /// <summary>A target of an action.</summary>
 /// <param name="Kind">The target's kind.</param>
 /// <param name="Id">The target's full id.</param>
-internal readonly record struct TouchedTarget(TargetKind Kind, string Id);
+internal readonly record struct TouchedTarget(TargetKind Kind, string Id)
+{
+    public static TouchedTarget Of(object target) => target switch
+    {
+        Agent agent => new(TargetKind.Agent, agent.Id.Value),
+        Framework framework => new(TargetKind.Framework, framework.Id.Value),
+        _ => new(TargetKind.Task, ((ClusterTask)target).Id.Value),
+    };
+}
 
 /// <summary>Writes counts with their nouns.</summary>
 internal static class Counts

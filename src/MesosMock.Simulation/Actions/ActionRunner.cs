@@ -31,8 +31,8 @@ internal sealed class ActionRunner(Simulator simulator)
         simulator.Observers.OnAction(parsed.Action.Info);
         var sequence = simulator.Journal.Act(line);
         var details = new ActionDetails { Clock = simulator.Clock };
-        History.NoteEndedEffects();
-        var outcome = Execute(parsed, sequence, details, undone: null);
+        History.NoteEndedFailures();
+        var outcome = Execute(parsed, sequence, details);
         if (outcome.Refusal is { } refusal)
         {
             simulator.Note(new ActionSummary(line, refusal.Message, true, ActionFacts.None));
@@ -51,15 +51,14 @@ internal sealed class ActionRunner(Simulator simulator)
         };
         if (parsed.Action.Info is { IsQuestion: false, Role: not ActionRole.Expectation })
         {
-            History.Add(new PastAction(parsed.Action.Info, result, outcome.Effects)
+            History.Add(new PastAction(parsed.Action.Info, result, outcome, simulator)
             {
                 Details = details,
-                IsInEffect = outcome.IsInEffect,
                 IsDone = parsed.Action is UndoAction,
             });
         }
 
-        History.NoteEndedEffects();
+        History.NoteEndedFailures();
         simulator.Note(new ActionSummary(line, result.Effect, IsRefusal: false, result.Facts));
         simulator.Observers.OnActionEnded(parsed, result);
         return new CallReply(200, result.Effect, new ReplyContent.Action(result));
@@ -85,12 +84,10 @@ internal sealed class ActionRunner(Simulator simulator)
     /// <summary>Runs an action line as a part of another action.</summary>
     /// <param name="line">The line.</param>
     /// <param name="whole">The context of that other action.</param>
-    /// <param name="undone">The action that the line undoes; null for none.</param>
-    public ActionOutcome Run(string line, ActionContext whole, PastAction? undone = null)
+    public ActionOutcome Run(string line, ActionContext whole)
     {
         var refusal = ActionLineParser.Parse(line, out var parsed);
-        return refusal
-            ?? Execute(parsed!, whole.Sequence, whole.Details, undone); // not refused, so parsed
+        return refusal ?? Execute(parsed!, whole.Sequence, whole.Details); // not refused, so parsed
     }
 
     private T?[] Ask<T>(IReadOnlyList<string> lines, Func<ClusterAction, ActionContext, T?> ask)
@@ -111,8 +108,7 @@ internal sealed class ActionRunner(Simulator simulator)
         return answers;
     }
 
-    private ActionOutcome Execute(
-        ParsedAction parsed, long sequence, ActionDetails details, PastAction? undone)
+    private ActionOutcome Execute(ParsedAction parsed, long sequence, ActionDetails details)
     {
         // Refused actions do not advance the counter that seeds random draws, since refusals depend
         // on the framework's timing.
@@ -123,7 +119,6 @@ internal sealed class ActionRunner(Simulator simulator)
         {
             Occurrence = drawKey,
             Details = details,
-            Undone = undone,
         };
         var ignored = parsed.Action.Info.DescribeIgnored(context);
         var outcome = parsed.Action.WhyNot(context) ?? parsed.Action.Run(context);
@@ -168,26 +163,8 @@ internal sealed class ActionContext(
 
     public ActionDetails Details { get; init; } = new();
 
-    /// <summary>The action that this line undoes, and whose effects are all that it may end; null
-    /// if the line runs for its own sake.</summary>
-    public PastAction? Undone { get; init; }
-
     /// <summary>Adds a remark to the action's answer.</summary>
     public void Remark(ActionSentence remark) => Details.Remarks.Add(remark);
-
-    /// <summary>Ends only the effect of the undone action on a target.</summary>
-    /// <returns>False if the line has to act as usual.</returns>
-    public bool TryTakeBack(object target)
-    {
-        if (Undone?.FindEffectOn(target) is not { } effect)
-        {
-            // An undo that has waited for a master may find that its action was dropped meanwhile.
-            return Undone is { IsUndoneByTarget: true };
-        }
-
-        effect.End?.Invoke(Details);
-        return effect.End is not null;
-    }
 
     /// <summary>Finds the targets of the line's selectors, or why there are none.</summary>
     public (IReadOnlyList<T> Found, ActionRefusal? Refusal) FindTargets<T>(TargetKind kind)

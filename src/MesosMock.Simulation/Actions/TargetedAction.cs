@@ -32,11 +32,11 @@ internal abstract class TargetedAction<T>(
     /// <summary>Acts on all targets at once. If set, it replaces <see cref="Act"/>.</summary>
     public Action<IReadOnlyList<T>, ActionContext>? ActOnAll { get; init; }
 
-    /// <summary>What the action has just switched on at a target; null for nothing.</summary>
-    public Func<T, ActionContext, ActionEffect?> EffectOn { get; init; } = (_, _) => null;
+    /// <summary>The failure that the action has just begun at a target; null for none.</summary>
+    public Func<T, ActionContext, ActiveFailure?> Begins { get; init; } = (_, _) => null;
 
-    /// <summary>The action that undoes this action for the same targets; null for none.</summary>
-    public Func<ActionContext, string?> UndoneBy { get; init; } = _ => null;
+    /// <summary>The action that begins again what this one ends; null for none.</summary>
+    public string? Opposite { get; init; }
 
     private TargetKind Kind => Info.Targets!.Value; // it has targets
 
@@ -53,9 +53,7 @@ internal abstract class TargetedAction<T>(
     public sealed override ActionOutcome Run(ActionContext context)
     {
         var found = context.FindTargets<T>(Kind).Found;
-        var eligible = found.Where(target => Refuse(target, context) is null)
-            .Where(target => IsMeant(target, context))
-            .ToArray();
+        var eligible = found.Where(target => Refuse(target, context) is null).ToArray();
         var targets = context.Pick(eligible, DrawKeyOf);
         var facts = CollectFacts(targets) with
         {
@@ -76,7 +74,8 @@ internal abstract class TargetedAction<T>(
         var act = ActOnAll ?? ActOnEach;
         act(targets, context);
 
-        var undo = UndoneBy(context);
+        var begun = targets.Select(one => Begins(one, context)).OfType<ActiveFailure>().ToArray();
+        var undo = begun.FirstOrDefault()?.EndAction ?? Opposite;
         return ActionOutcome.Done with
         {
             Facts = facts,
@@ -84,7 +83,7 @@ internal abstract class TargetedAction<T>(
             UndoAction = undo is null
                 ? null
                 : $"{undo} {SelectorWriter.Write(Kind, targets.Select(SelectorNameOf))}",
-            Effects = undo is null ? [] : CollectEffects(targets, context),
+            Begun = begun,
         };
     }
 
@@ -97,22 +96,7 @@ internal abstract class TargetedAction<T>(
         }
 
         var appliesToAny = found.Any(target => Refuse(target, context) is null);
-        if (!appliesToAny)
-        {
-            return ActionRefusal.FromReason(Refuse(found[0], context));
-        }
-
-        if (context.Undone is null)
-        {
-            return null;
-        }
-
-        // The action that this line undoes may act only on targets that refuse the line.
-        var meant = found.Where(target => IsMeant(target, context)).ToArray();
-        return meant.Any(target => Refuse(target, context) is null)
-            ? null
-            : ActionRefusal.FromReason(meant.Select(one => Refuse(one, context)).FirstOrDefault()
-                ?? "its targets are gone");
+        return appliesToAny ? null : ActionRefusal.FromReason(Refuse(found[0], context));
     }
 
     public sealed override string? ForecastOf(ActionContext context)
@@ -137,20 +121,6 @@ internal abstract class TargetedAction<T>(
     /// <summary>Whether there are few enough targets to predict the action's effect
     /// quickly.</summary>
     protected virtual bool CanForecast(IReadOnlyList<T> targets) => true;
-
-    /// <summary>An undo spares the targets whose failure is not that of the undone action.
-    /// </summary>
-    private static bool IsMeant(T target, ActionContext context) =>
-        context.Undone is not { IsUndoneByTarget: true } undone
-        || undone.FindEffectOn(target) is not null;
-
-    private ActionEffect[] CollectEffects(IReadOnlyList<T> targets, ActionContext context) =>
-    [
-        .. from target in targets
-           let effect = EffectOn(target, context)
-           where effect is not null
-           select effect with { Target = target },
-    ];
 
     private void ActOnEach(IReadOnlyList<T> targets, ActionContext context)
     {

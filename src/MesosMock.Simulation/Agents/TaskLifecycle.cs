@@ -161,12 +161,18 @@ internal sealed class TaskLifecycle(Simulator simulator)
 
     public void ChangeRunTime(ClusterTask task, DurationDistribution time)
     {
-        task.Plan = (task.Plan ?? new()) with { RunFor = time };
         task.IsKnownAsService = false;
+        ChangePlan(task, (task.Plan ?? new()) with { RunFor = time });
+    }
+
+    /// <summary>The run time of a running task counts from this moment.</summary>
+    public void ChangePlan(ClusterTask task, TaskPlan plan)
+    {
+        task.Plan = plan;
         var hasHadDraw = task is { Process: not null, StageTimer.IsWaiting: false };
         if (task is { Stage: TaskStage.Running, Kill: null } && !hasHadDraw)
         {
-            Wait(task, "delay_end", time);
+            Wait(task, "delay_end", plan.RunFor ?? Ratios.DelayTaskNextState);
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed class FailureSources(Simulator simulator)
         ClusterTask task, TaskState drawn, TaskStatusInfo status, bool followsPlan)
     {
         var isPlanned = followsPlan && task.Plan?.Ends is not null;
-        var isOfFault = isPlanned && task.Plan is { IsOfFault: true };
+        var isOfFault = isPlanned && task.Plan?.OfFault is not null;
         if (drawn == TaskState.Finished || isOfFault || !IsOn)
         {
             return;

@@ -31,7 +31,7 @@ internal static class Reconfiguration
         {
             // A label or a fault may have given the task its own run time.
             var old = task.Plan?.RunFor;
-            var isOfRules = task.Plan is not { IsOfFault: true } && before.RunTimeOf(task) == old;
+            var isOfRules = task.Plan?.OfFault is null && before.RunTimeOf(task) == old;
             if (isOfRules && simulator.TaskRules.RunTimeOf(task) is { } time && time != old)
             {
                 simulator.TaskLifecycle.ChangeRunTime(task, time);

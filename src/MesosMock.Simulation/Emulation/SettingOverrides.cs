@@ -1,21 +1,19 @@
 namespace MesosMock.Simulation.Emulation;
 
 /// <summary>
-/// The active settings: permanent ones, overridden by temporary ones. Past random draws are kept;
-/// each new one is compared with the settings of its time. This class alone decides whether and how
-/// often a ratio hits services, wherever the ratio was set.
+/// The active settings: those of the configuration, under the entries of actions. Past random draws
+/// are kept; each new one is compared with the settings of its time. This class alone decides
+/// whether and how often a ratio hits services, wherever the ratio was set.
 /// </summary>
 internal sealed class SettingOverrides(Simulator simulator)
 {
     private EmulationValues _configured = EmulationValues.Of(simulator.Options);
-    private readonly SortedDictionary<string, Temporary> _temporary = new(StringComparer.Ordinal);
-
-    // The intervals that actions have given permanent ratios, by name.
-    private readonly Dictionary<string, TimeSpan?> _lastingIntervals = [];
     private readonly List<ServiceDraws> _serviceDraws = [];
     private readonly HashSet<string> _everSet = [];
     private bool _hasSavedServices;
     private bool _hasJobs;
+
+    public SettingEntries Entries { get; } = new(simulator);
 
     /// <summary>The emulation settings in effect now, including temporary overrides.</summary>
     public EmulationValues Active =>
@@ -34,9 +32,21 @@ internal sealed class SettingOverrides(Simulator simulator)
     public IEnumerable<EmulationSetting> ToSave => EmulationSettings.Basic
         .Union(EmulationSettings.All.Where(key => _everSet.Contains(key.Name)));
 
-    /// <summary>The temporary settings, and when they end.</summary>
-    public IEnumerable<(EmulationSetting Key, Instant Until)> Temporaries =>
-        _temporary.Values.Select(timer => (timer.Change.Key, timer.Due));
+    /// <summary>The settings whose present value ends by itself.</summary>
+    public IEnumerable<TemporaryRatio> Temporaries
+    {
+        get
+        {
+            foreach (var key in EmulationSettings.All)
+            {
+                if (Entries.FindNewest(key)?.Until is { } until)
+                {
+                    var next = Entries.Over(_configured, entry => !(entry.Until <= until));
+                    yield return new(key.Name, key.Read(next), until);
+                }
+            }
+        }
+    }
 
     /// <summary>The failure ratios that currently apply to long-running tasks.</summary>
     public IReadOnlyList<ServiceDraws> ServiceDraws => _serviceDraws;
@@ -45,8 +55,7 @@ internal sealed class SettingOverrides(Simulator simulator)
         key.Name,
         ActiveIntervalOf(key),
         Resolve(GivenIntervalOf(key)),
-        UsualInterval,
-        ConfiguredIntervalOf(key)));
+        UsualInterval));
 
     private static IEnumerable<EmulationSetting> TaskRatios =>
         EmulationSettings.All.Where(key => key.EndsTasks);
@@ -69,20 +78,31 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         var given = GivenIntervalOf(key);
         var isOfAction = given is not null
-            || _temporary.ContainsKey(key.Name)
+            || Entries.FindNewest(key) is { Until: not null }
             || key.Read(Lasting) != key.Read(_configured);
         return isOfAction ? Resolve(given) : ConfiguredIntervalOf(key);
     }
 
     /// <summary>The interval that an action has given a ratio's present value; null for none.
     /// </summary>
-    public TimeSpan? GivenIntervalOf(EmulationSetting key) =>
-        _temporary.TryGetValue(key.Name, out var timer) ? timer.Interval : LastingIntervalOf(key);
+    public TimeSpan? GivenIntervalOf(EmulationSetting key) => Entries.FindNewest(key)?.Interval;
 
     /// <summary>The interval that an action has given a ratio's permanent value; null for none.
     /// </summary>
-    public TimeSpan? LastingIntervalOf(EmulationSetting key) =>
-        _lastingIntervals.GetValueOrDefault(key.Name);
+    public TimeSpan? LastingIntervalOf(EmulationSetting key) => Entries.FindLasting(key)?.Interval;
+
+    /// <summary>A file cannot give an interval, so its ratio hits services only where it would have
+    /// no effect otherwise. That of TASK_DROPPED hits the launches of services, too.</summary>
+    public TimeSpan? ConfiguredIntervalOf(EmulationSetting key) =>
+        _hasJobs || key.Name == "task_dropped" ? null : UsualInterval;
+
+    /// <summary>The settings, and the permanent ones, if some entries ended now.</summary>
+    public (EmulationValues Active, EmulationValues Lasting) Without(List<SettingEntry> ended) => (
+        Entries.Over(_configured, entry => !ended.Contains(entry)),
+        Entries.Over(_configured, entry => entry.Until is null && !ended.Contains(entry)));
+
+    public bool IsEndedByHeal(EmulationSetting key) =>
+        Entries.Of(key).Any(entry => entry.Until is not null) || IsSetForServices(key);
 
     /// <summary>The timer of a ratio's draws; null if it draws at no interval.</summary>
     public Timer? FindDraws(EmulationSetting ratio) => ratio switch
@@ -133,31 +153,47 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// <param name="changes">The changes.</param>
     /// <param name="span">How long the changes apply; null for permanently.</param>
     /// <param name="every">How often ratios of tasks end services; null for as usual.</param>
-    public void Set(IReadOnlyList<SettingValue> changes, TimeSpan? span, TimeSpan? every = null)
+    /// <returns>The new entries. A permanent value that holds already has none.</returns>
+    public List<SettingEntry> Set(
+        IReadOnlyList<SettingValue> changes, TimeSpan? span, TimeSpan? every = null)
     {
-        foreach (var (key, value) in changes)
+        var until = simulator.Now + span;
+        var added = changes.Select(change => Add(change, until, every))
+            .OfType<SettingEntry>()
+            .ToList();
+        Apply();
+        if (until is { } end)
         {
-            EndTemporary(key);
-            var interval = key.EndsTasks && value is RatioValue.Share { Value: > 0 } ? every : null;
-            if (span is { } time)
+            EnsureDraws(changes, end);
+        }
+
+        return added;
+    }
+
+    /// <summary>Takes back what was set since each setting last had a permanent value.</summary>
+    public void ReturnTo(IReadOnlyList<SettingValue> values)
+    {
+        foreach (var value in values)
+        {
+            while (Entries.FindNewest(value.Key) is { } newest
+                && (newest.Until is not null || newest.Change.Value != value.Value))
             {
-                var temporary = new Temporary(new SettingValue(key, value), interval);
-                _temporary.Add(key.Name, temporary);
-                simulator.Timers.Set(temporary, simulator.Now + time);
+                Entries.Remove(newest);
             }
-            else
+
+            if (Entries.FindNewest(value.Key) is null)
             {
-                Lasting = key.Write(Lasting, value);
-                _everSet.Add(key.Name);
-                _lastingIntervals[key.Name] = interval;
+                Add(value, until: null, every: null);
             }
         }
 
         Apply();
-        if (span is { } length)
-        {
-            EnsureDraws(changes, simulator.Now + length);
-        }
+    }
+
+    public void End(List<SettingEntry> ended)
+    {
+        ended.ForEach(Entries.Remove);
+        Apply();
     }
 
     /// <summary>
@@ -166,21 +202,18 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// </summary>
     public void Configure(EmulationValues configured)
     {
-        var lasting = configured;
-        foreach (var key in EmulationSettings.All)
+        var changed = EmulationSettings.All
+            .Where(key => key.Read(configured) != key.Read(_configured));
+        foreach (var key in changed)
         {
-            var fileValue = key.Read(configured);
-            var clusterValue = key.Read(Lasting);
-            var isUnchangedInFile = fileValue == key.Read(_configured);
-            var isNewToCluster = fileValue != clusterValue;
-            if (isUnchangedInFile)
+            if (key.Read(configured) == key.Read(Lasting))
             {
-                lasting = key.Write(lasting, clusterValue);
+                // The value was saved, and its undo must still return to the one before.
+                Entries.AddOldest(new(key, key.Read(_configured)));
             }
-            else if (isNewToCluster)
+            else
             {
-                EndTemporary(key);
-                _lastingIntervals.Remove(key.Name);
+                Entries.RemoveAll(key, _ => true);
             }
         }
 
@@ -190,46 +223,81 @@ internal sealed class SettingOverrides(Simulator simulator)
         }
 
         _configured = configured;
-        Lasting = lasting.IsValid ? lasting : configured;
+        if (!Without([]).Lasting.IsValid)
+        {
+            RemoveAll(entry => entry.Until is null);
+        }
+
         Apply(restartsIntervals: false);
     }
 
-    public void Reset()
+    /// <returns>The entries that give the configured values back.</returns>
+    public List<SettingEntry> Reset(IEnumerable<EmulationSetting> keys)
     {
-        _lastingIntervals.Clear();
-        EndTemporaries();
-        Lasting = _configured;
+        List<SettingEntry> added =
+        [
+            .. from key in keys
+               select new SettingEntry(new(key, key.Read(_configured)), null) { IsEnd = true },
+        ];
+        added.ForEach(Entries.Add);
         Apply();
+        return added;
     }
 
-    public int EndTemporaries()
+    /// <summary>Ends the temporary settings, and the ratios of actions that hit services.</summary>
+    public void Heal()
     {
-        var count = _temporary.Count;
-        foreach (var temporary in _temporary.Values)
-        {
-            simulator.Timers.Cancel(temporary);
-        }
-
-        _temporary.Clear();
-        Apply();
-        return count;
-    }
-
-    /// <summary>Ends the permanent ratios that an action has set, and that hit services.</summary>
-    /// <returns>The number of ratios that were ended.</returns>
-    public int EndServiceRatios()
-    {
-        List<SettingValue> changes = [];
+        RemoveAll(entry => entry.Until is not null);
         foreach (var key in TaskRatios.Where(IsSetForServices))
         {
             // Reset the ratio to its configured value only if that is lower: raising it might push
             // the sum of the ratios above 1.
             var share = Math.Min(key.Share(Lasting), key.Share(_configured));
-            changes.Add(new SettingValue(key, new RatioValue.Share(share)));
+            Entries.RemoveAll(key, _ => true);
+            Add(new(key, new RatioValue.Share(share)), until: null, every: null);
         }
 
-        Set(changes, span: null);
-        return changes.Count;
+        Apply();
+    }
+
+    private SettingEntry? Add(SettingValue change, Instant? until, TimeSpan? every)
+    {
+        var (key, value) = change;
+        var interval = key.EndsTasks && value is RatioValue.Share { Value: > 0 } ? every : null;
+        var newest = Entries.FindNewest(key);
+        var before = newest?.Change.Value ?? key.Read(_configured);
+        if (until is null)
+        {
+            _everSet.Add(key.Name);
+            if (before == value && newest?.Until is null && newest?.Interval == interval)
+            {
+                return null;
+            }
+        }
+        else
+        {
+            // The same value with another time replaces the earlier time.
+            Entries.RemoveAll(key, entry => entry.Until is not null && entry.Change.Value == value);
+        }
+
+        var isBackAtFile = interval is null && value == key.Read(_configured)
+            && (before, value) is (RatioValue.Share high, RatioValue.Share low)
+            && low.Value <= high.Value;
+        var entry = new SettingEntry(change, interval)
+        {
+            Until = until,
+            IsEnd = until is null && (isBackAtFile || key.IsUsual(value, simulator.Options)),
+        };
+        Entries.Add(entry);
+        return entry;
+    }
+
+    private void RemoveAll(Func<SettingEntry, bool> isMeant)
+    {
+        foreach (var key in EmulationSettings.All)
+        {
+            Entries.RemoveAll(key, isMeant);
+        }
     }
 
     private bool IsJobOfRatios(ClusterTask task) => !task.Framework.IsPhantom
@@ -242,15 +310,15 @@ internal sealed class SettingOverrides(Simulator simulator)
 
     private bool IsSetForServices(EmulationSetting key)
     {
+        if (!key.EndsTasks)
+        {
+            return false;
+        }
+
         var given = LastingIntervalOf(key);
         var isOfAction = given is not null || key.Share(Lasting) > key.Share(_configured);
         return isOfAction && Resolve(given) is not null;
     }
-
-    /// <summary>A file cannot give an interval, so its ratio hits services only where it would have
-    /// no effect otherwise. That of TASK_DROPPED hits the launches of services, too.</summary>
-    private TimeSpan? ConfiguredIntervalOf(EmulationSetting key) =>
-        _hasJobs || key.Name == "task_dropped" ? null : UsualInterval;
 
     private TimeSpan? Resolve(TimeSpan? given) =>
         given == Emulation.ServiceDraws.Never ? null : given ?? UsualInterval;
@@ -269,14 +337,6 @@ internal sealed class SettingOverrides(Simulator simulator)
         }
     }
 
-    private void EndTemporary(EmulationSetting key)
-    {
-        if (_temporary.Remove(key.Name, out var temporary))
-        {
-            simulator.Timers.Cancel(temporary);
-        }
-    }
-
     /// <summary>
     /// When one temporary setting ends before another, the rest may be invalid together: then all
     /// of them end.
@@ -285,11 +345,11 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// next round.</param>
     private void Apply(bool restartsIntervals = true)
     {
-        var ratios = Lasting.With(_temporary.Values.Select(temporary => temporary.Change));
+        (var ratios, Lasting) = Without([]);
         if (!ratios.IsValid)
         {
-            EndTemporaries();
-            return;
+            RemoveAll(entry => entry.Until is not null);
+            ratios = Lasting;
         }
 
         if (restartsIntervals)
@@ -338,19 +398,6 @@ internal sealed class SettingOverrides(Simulator simulator)
             var draws = new ServiceDraws(key, interval);
             _serviceDraws.Add(draws);
             simulator.Timers.Set(draws, simulator.Now);
-        }
-    }
-
-    private sealed class Temporary(SettingValue change, TimeSpan? interval) : Timer
-    {
-        public SettingValue Change => change;
-
-        public TimeSpan? Interval => interval;
-
-        public override void Fire(Simulator simulator)
-        {
-            simulator.SettingOverrides.EndTemporary(change.Key);
-            simulator.SettingOverrides.Apply();
         }
     }
 }

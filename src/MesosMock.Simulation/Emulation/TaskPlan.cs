@@ -50,12 +50,9 @@ internal sealed record TaskPlan
     /// toggle.</summary>
     public DurationDistribution? HealthFlapPeriod => HealthFlaps.LastOrDefault();
 
-    /// <summary>Whether a fault has chosen the task's end.</summary>
-    public bool IsOfFault { get; private init; }
-
-    /// <summary>A fault's plan for a task that ends in one state after a delay.</summary>
-    public static TaskPlan EndingAs(TaskState state, DurationDistribution runFor) =>
-        new() { RunFor = runFor, Ends = [(state, Share: 1)], IsOfFault = true };
+    /// <summary>The fault rule that has chosen the task's end, and the plan from before; null for
+    /// none.</summary>
+    public (int Rule, TaskPlan? Former)? OfFault { get; init; }
 
     /// <summary>Maps a uniform random draw to the task's terminal state; null if the global ratios
     /// decide.</summary>

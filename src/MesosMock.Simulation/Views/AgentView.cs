@@ -21,9 +21,6 @@ internal sealed partial class AgentView : HolderView
         IsOutOfContact = agent.IsOutOfContact;
         TimesOutAt = agent.TimesOutAt;
         IsReplaced = agent.IsReplaced;
-        EarlierOutage = agent.Outage?.Earlier?.Kind;
-        EarlierOutageEndsAt = agent.Outage?.Earlier?.Return?.Due;
-        ComingCondition = agent.ComingConditions is [] ? null : agent.ComingConditions.Max();
         Info = agent.Info;
         Id = agent.Id;
         Ip = agent.Ip;
@@ -80,19 +77,6 @@ internal sealed partial class AgentView : HolderView
 
     /// <summary>Whether the agent is removed, or its host is back under a new id.</summary>
     internal bool HasLeft => Status == AgentStatus.Removed || IsReplaced;
-
-    /// <summary>The outage that the agent had when it was killed; null for none.</summary>
-    internal AgentOutageKind? EarlierOutage { get; }
-
-    /// <summary>When that outage ends; null for never.</summary>
-    internal Instant? EarlierOutageEndsAt { get; }
-
-    /// <summary>The worst of <see cref="Agent.ComingConditions"/>; null for none.</summary>
-    internal AgentCondition? ComingCondition { get; }
-
-    /// <summary>Whether the agent is away only since its machine was down for maintenance when it
-    /// tried to return.</summary>
-    internal bool AwaitsMachine => _outage is null && !IsPartitioned && Unavailability is not null;
 
     /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>
     public AgentInfo Info { get; }

@@ -17,16 +17,4 @@ internal sealed record BreakpointView(int Number, string Expression, int Hits, i
     public required string Title { get; init; }
 
     public string ClearLine => $"{BreakActions.Clear} {Number}";
-
-    public ActiveChange ToActiveChange()
-    {
-        var note = Counts.Of(Hits, "hit");
-        if (LostUpdates > 0)
-        {
-            note += $", loses the retries of {Counts.Of(LostUpdates, "update")}";
-        }
-
-        var text = $"breakpoint at {ShortNames.Of(Title)}";
-        return new(ActiveChangeKind.Breakpoint, text, ClearLine) { Note = note };
-    }
 }

@@ -40,8 +40,7 @@ internal sealed partial class ClusterView
         var active = overrides.Active;
         RatioValues = [.. EmulationSettings.All.Select(
             key => KeyValuePair.Create(key.Name, key.Read(active)))];
-        TemporaryRatios = [.. overrides.Temporaries.Select(change =>
-            new TemporaryRatio(change.Key.Name, change.Key.Read(overrides.Lasting), change.Until))];
+        TemporaryRatios = [.. overrides.Temporaries];
         Shortage = simulator.ResourcePressure.Shortage;
         TaskEnds = [.. simulator.Tasks.Ends.Ends];
         DrawnEnds = [.. simulator.Tasks.Ends.Draws];
@@ -49,16 +48,13 @@ internal sealed partial class ClusterView
         Settings = simulator.Roles;
         Unacknowledged = simulator.PendingStatuses.Views;
         HeldMessages = simulator.Messages.Views;
-        MadeUnhealthy = [.. simulator.TaskChecks.MadeUnhealthy.Select(task => task.Id.Value)];
-        var unready = simulator.TaskChecks.MadeUnready.Where(ReadinessActions.CanMakeReady);
-        MadeUnready = [.. unready.Select(task => task.Id.Value)];
-        Maintenance = MaintenanceAction.FindWindows(simulator);
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
         DebuggerStops = simulator.Observers.DebuggerStops.All;
         Reconnects = simulator.Observers.ManualStops.Reconnects;
         StartedAt = simulator.Started;
         Scheduler = simulator.Observers.Scheduler.TakeSnapshot();
+        ActiveChanges = ActiveFailures.Describe(simulator, Scheduler?.State);
         FrameworkFlags = simulator.Observers.Scheduler.Flags;
         Played = simulator.Observers.Scheduler.Played;
         Origin = simulator.Observers.Scheduler.Origin;
@@ -141,10 +137,8 @@ internal sealed partial class ClusterView
     /// <summary>The stories of the most recent actions, the oldest first.</summary>
     internal IReadOnlyList<ActionStory> Stories { get; }
 
-    /// <summary>
-    /// The outages, faults and settings that are active. Collected on first use.
-    /// </summary>
-    internal IReadOnlyList<ActiveChange> ActiveChanges => field ??= ActiveChange.FindAll(this);
+    /// <summary>The outages, faults and settings that are active.</summary>
+    internal IReadOnlyList<ActiveChange> ActiveChanges { get; }
 
     /// <summary>What the undo key would take back; null for nothing, or if the snapshot is not for
     /// a console.</summary>
@@ -262,15 +256,6 @@ internal sealed partial class ClusterView
 
     /// <summary>The events and calls that are held in transit, the oldest first.</summary>
     public ViewList<HeldMessageView> HeldMessages { get; }
-
-    /// <summary>The ids of the running tasks that an action has made unhealthy.</summary>
-    internal IReadOnlyList<string> MadeUnhealthy { get; }
-
-    /// <summary>The ids of the running tasks that an action has made unready.</summary>
-    internal IReadOnlyList<string> MadeUnready { get; }
-
-    /// <summary>The maintenance that actions have scheduled, and that is not over.</summary>
-    internal IReadOnlyList<PlannedMaintenance> Maintenance { get; }
 
     /// <summary>
     /// What the cluster waits for frameworks to do, the longest wait first: at most

@@ -25,11 +25,7 @@ internal sealed partial class FaultView
         Parameters = rule.Options.Parameters;
         HasRunOut = !rule.IsActive && (rule.State != FaultState.Disarmed || rule.Fired > 0);
         Name = rule.Name;
-        LeadsAt = (rule.Fault as MasterFailover)?.LeadsAt;
     }
-
-    /// <inheritdoc cref="MasterFailover.LeadsAt"/>
-    internal Instant? LeadsAt { get; }
 
     /// <summary>Whether the rule was armed or fired, and no longer acts.</summary>
     internal bool HasRunOut { get; }

@@ -29,7 +29,6 @@ internal sealed partial class FrameworkView : HolderView
         Tasks = framework.Tasks.Views;
         LivingTasks = framework.TaskCounts.Living;
         RunningTasks = framework.TaskCounts.Tracked(TaskState.Running);
-        OfferedAgainAt = framework.OfferPause is { IsWaiting: true } end ? end.Due : null;
         UnreachableTasks = framework.UnreachableTasks.Views;
         CompletedTasks = framework.CompletedTasks.Views;
         Executors = ViewList<ExecutorView>.Of(
@@ -101,10 +100,6 @@ internal sealed partial class FrameworkView : HolderView
 
     /// <summary>How many of the framework's tasks are in TASK_RUNNING.</summary>
     internal int RunningTasks { get; }
-
-    /// <summary>When the withheld offers to the framework resume by themselves
-    /// (<see cref="IsStarved"/>); null for never.</summary>
-    internal Instant? OfferedAgainAt { get; }
 
     /// <summary>Tasks that became unreachable with their agent; limited in number.</summary>
     public ViewList<TaskView> UnreachableTasks { get; }

@@ -3,7 +3,8 @@ namespace MesosMock.Simulation.Views;
 /// <summary>The action that the undo key would take back.</summary>
 /// <param name="Sequence">Its number in the journal.</param>
 /// <param name="Label">What the undo would do, such as <c>bring S3 back</c>.</param>
-internal sealed record NextUndo(long Sequence, string Label);
+/// <param name="BriefLabel">The same for a narrow key bar.</param>
+internal sealed record NextUndo(long Sequence, string Label, string BriefLabel);
 
 /// <summary>
 /// Decides what a key or a button does, where that differs from its typed line. It only reads, and
@@ -14,7 +15,10 @@ internal static class KeyActions
 {
     public static NextUndo? FindNextUndo(Simulator simulator) =>
         FindNewestActive(simulator) is { } past
-            ? new(past.Result.Sequence, UndoText.LabelOf(past, simulator.AgentOutages))
+            ? new(
+                past.Result.Sequence,
+                UndoText.LabelOf(past, simulator),
+                UndoText.BriefLabelOf(past))
             : null;
 
     /// <summary>Chooses the line to run for a key. An undo takes back the newest action that still

@@ -53,8 +53,8 @@ internal sealed record SavedRatio(string Key, RatioValue Value, RatioValue Defau
 
 /// <summary>A temporary setting.</summary>
 /// <param name="Name">The setting's name in actions, such as <c>task_failed</c>.</param>
-/// <param name="Lasting">The permanent value that the setting returns to.</param>
-/// <param name="Until">When the setting returns to its permanent value.</param>
+/// <param name="Lasting">The value that the setting returns to.</param>
+/// <param name="Until">When it returns to that.</param>
 internal readonly record struct TemporaryRatio(string Name, RatioValue Lasting, Instant Until);
 
 /// <summary>How often a ratio of tasks hits the running services; each null if it does not.
@@ -63,6 +63,4 @@ internal readonly record struct TemporaryRatio(string Name, RatioValue Lasting, 
 /// <param name="Every">The interval now.</param>
 /// <param name="Kept">The interval that an edit of the ratio keeps.</param>
 /// <param name="Usual">The interval of an action that gives none.</param>
-/// <param name="Configured">The interval of the configuration's value.</param>
-internal sealed record ServiceRatio(
-    string Name, TimeSpan? Every, TimeSpan? Kept, TimeSpan? Usual, TimeSpan? Configured);
+internal sealed record ServiceRatio(string Name, TimeSpan? Every, TimeSpan? Kept, TimeSpan? Usual);

@@ -46,11 +46,9 @@ internal sealed partial class ClusterView
         Timeline = codec.PartOrNull(source?.Timeline, TimelineCopies.Of);
         Tested = codec.PartOrNull(source?.Tested, ExpectationCopies.CopyTested);
         Health = codec.List(source?.Health, HealthCopies.Of);
-        MadeUnhealthy = codec.List(source?.MadeUnhealthy, (part, id) => part.Text(id));
+        ActiveChanges = codec.List(source?.ActiveChanges, ActiveChange.Copy);
         Origin = codec.Part(source?.Origin, SchedulerCopies.CopyOrigin);
         Played = codec.PartOrNull(source?.Played, SchedulerCopies.CopyPlayed);
-        MadeUnready = codec.List(source?.MadeUnready, (part, id) => part.Text(id));
-        Maintenance = codec.List(source?.Maintenance, CopyMaintenance);
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
         NextUndo = codec.PartOrNull(source?.NextUndo, CopyNextUndo);
         RequestNotes = codec.List(source?.RequestNotes, TrafficCopies.CopyRequestNote);
@@ -59,22 +57,16 @@ internal sealed partial class ClusterView
         Reconnects = codec.List(source?.Reconnects, StoryCopies.CopyReconnect);
     }
 
-    private static PlannedMaintenance CopyMaintenance(
-        ViewCodec codec, PlannedMaintenance? source) => new(
-        new(codec.Name(source?.Agent.Value)),
-        codec.Flag(source?.IsDown),
-        codec.NumberOrNull(source?.Until));
-
     private static NextUndo CopyNextUndo(ViewCodec codec, NextUndo? source) => new(
         codec.Number(source?.Sequence),
-        codec.Text(source?.Label));
+        codec.Text(source?.Label),
+        codec.Text(source?.BriefLabel));
 
     private static ServiceRatio CopyServiceRatio(ViewCodec codec, ServiceRatio? source) => new(
         codec.Text(source?.Name),
         codec.NumberOrNull(source?.Every),
         codec.NumberOrNull(source?.Kept),
-        codec.NumberOrNull(source?.Usual),
-        codec.NumberOrNull(source?.Configured));
+        codec.NumberOrNull(source?.Usual));
 }
 
 internal sealed partial class FrameworkView
@@ -103,7 +95,6 @@ internal sealed partial class FrameworkView
         IsPhantom = codec.Flag(source?.IsPhantom);
         LivingTasks = codec.Number(source?.LivingTasks);
         RunningTasks = codec.Number(source?.RunningTasks);
-        OfferedAgainAt = codec.NumberOrNull(source?.OfferedAgainAt);
         IsCopied = codec.Flag(source?.IsCopied);
     }
 }
@@ -138,9 +129,6 @@ internal sealed partial class AgentView
         UnknownTasks = codec.Views(Shapes.Tasks, source?.UnknownTasks);
         Loss = codec.PartOrNull(source?.Loss, RecordCopies.CopyLoss);
         IsReplaced = codec.Flag(source?.IsReplaced);
-        EarlierOutage = codec.NumberOrNull(source?.EarlierOutage);
-        EarlierOutageEndsAt = codec.NumberOrNull(source?.EarlierOutageEndsAt);
-        ComingCondition = codec.NumberOrNull(source?.ComingCondition);
         IsOutOfContact = codec.Flag(source?.IsOutOfContact);
         TimesOutAt = codec.NumberOrNull(source?.TimesOutAt);
     }
@@ -246,7 +234,6 @@ internal sealed partial class FaultView
         Parameters = codec.List(source?.Parameters, RecordCopies.Of);
         HasRunOut = codec.Flag(source?.HasRunOut);
         _replicas = [.. codec.List<(FrameworkId, int)>(source?._replicas.ToArray(), CopyReplica)];
-        LeadsAt = codec.NumberOrNull(source?.LeadsAt);
         Name = codec.Text(source?.Name);
     }
 

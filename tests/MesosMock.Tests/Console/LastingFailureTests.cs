@@ -1,7 +1,7 @@
 namespace MesosMock.Tests.Console;
 
-/// <summary><c>ActiveChange.FindAll</c> and <c>HealAllAction</c> each have a list of what lasts.
-/// These tests fail for an action or a fault that one of them has forgotten.</summary>
+/// <summary>These tests fail for an action or a fault that <c>ActiveFailures</c> does not list or
+/// cannot end.</summary>
 public sealed class LastingFailureTests
 {
     private static readonly string[] LeftByHeal =
@@ -53,7 +53,7 @@ public sealed class LastingFailureTests
         }
 
         var isLeft = LeftByHeal.Contains(name);
-        Assert.True(ChangesOf(console) is not [], "ActiveChange.FindAll does not list it");
+        Assert.True(ChangesOf(console) is not [], "ActiveFailures does not list it");
         Assert.Equal(isLeft, ChangesOf(console).Any(change => change.LineBesideHeal is not null));
 
         console.Press("!");
@@ -122,7 +122,7 @@ public sealed class LastingFailureTests
     private static IReadOnlyList<ActiveChange> ChangesOf(DrivenConsole console) =>
         console.Cluster.Cluster.View.ActiveChanges;
 
-    /// <summary>Asks the action itself, and so depends on neither list.</summary>
+    /// <summary>Asks the action itself, and so does not depend on the list.</summary>
     private static bool Lasts(ActionResult failure, DrivenConsole console) =>
         console.Cluster.Cluster.FindRefusals([$"undo {failure.Sequence}", $"{failure.UndoAction}"])
             is [null, null];

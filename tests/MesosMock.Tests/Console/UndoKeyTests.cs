@@ -248,7 +248,7 @@ public sealed class UndoKeyTests
     {
         var console = new PlayedConsole(80, 24).Press("c");
 
-        Assert.Matches("K kill agent .* u undo .* q quit", console.Screen);
+        Assert.Matches(@"K kill agent .* u undo partition .*\? help", console.Screen);
     }
 
     [Fact]
@@ -261,9 +261,9 @@ public sealed class UndoKeyTests
     }
 
     [Fact]
-    public void Ending_an_outage_in_the_list_names_what_ends_with_it()
+    public void Healing_an_agent_names_what_ends_with_its_outage()
     {
-        _console.Press("3 x b c K y F a");
+        _console.Press("3 x b c K y x h");
 
         Assert.Equal("✓ S0 is back; ended, too: black hole on S0, partition of S0", Message);
     }

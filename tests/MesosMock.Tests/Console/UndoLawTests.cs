@@ -2,8 +2,8 @@ namespace MesosMock.Tests.Console;
 
 /// <summary>
 /// After any main keys and entries of the menus, each <c>u</c> ends exactly the newest thing that
-/// still acts, the top line lists exactly what acts, and no message has the syntax of a line. The
-/// oracle is the test's own list, <see cref="SwitchedOn"/>.
+/// still acts, the top line lists exactly what acts, no task fails once all is undone, and no
+/// message has the syntax of a line. The oracle is the test's own list, <see cref="SwitchedOn"/>.
 /// </summary>
 public sealed class UndoLawTests
 {

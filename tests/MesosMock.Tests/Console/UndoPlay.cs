@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MesosMock.Protocol.V1;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 
@@ -51,6 +52,7 @@ internal sealed partial class UndoPlay
         {
             Undo();
             AssertTopLine();
+            Pause(Pauses[_random.Next(Pauses.Length)]);
         }
 
         Undo();
@@ -58,7 +60,7 @@ internal sealed partial class UndoPlay
 
     private void Step()
     {
-        switch (_random.Next(24))
+        switch (_random.Next(28))
         {
             case < 6:
                 Undo();
@@ -88,6 +90,15 @@ internal sealed partial class UndoPlay
                 break;
             case 15:
                 OnRow("4", _random.Next(2) == 0 ? "f f" : "f d", "tasks force");
+                break;
+            case 24 or 25:
+                SetRatio(seconds: _random.Next(2) == 0 ? 3 : 40);
+                break;
+            case 26:
+                SetRatio();
+                break;
+            case 27:
+                OnRow("4", "x c", "tasks crash-loop");
                 break;
             default:
                 ChooseEntry();
@@ -121,6 +132,23 @@ internal sealed partial class UndoPlay
         {
             AwaitLeader();
         }
+
+        if (_on.Newest is null)
+        {
+            AssertNoTaskFails();
+        }
+    }
+
+    /// <summary>No timer of a failure outlives its undo.</summary>
+    private void AssertNoTaskFails()
+    {
+        var tasks = _run.Cluster.Simulator.AgentTable.All.SelectMany(agent => agent.Tasks)
+            .Where(task => task.Stage != TaskStage.Ended)
+            .ToList();
+
+        Advance(6.3);
+
+        Assert.DoesNotContain(tasks, task => task.AgentState == TaskState.Failed);
     }
 
     private void FailOver()
@@ -135,11 +163,13 @@ internal sealed partial class UndoPlay
         AddIfDone("master failover", "");
     }
 
-    private void SetRatio()
+    private void SetRatio(int? seconds = null)
     {
-        var percent = _random.Next(4) * 10;
+        var percent = _random.Next(seconds is null ? 0 : 1, 4) * 10;
         Press("R");
-        ((Form)_app.Context.Dialog!).Texts[0] = $"{percent}";
+        var form = (Form)_app.Context.Dialog!;
+        form.Texts[0] = $"{percent}";
+        form.Texts[1] = seconds is null ? "" : $"{seconds}s";
         Press("Enter");
         if (_answers is [])
         {
@@ -153,7 +183,17 @@ internal sealed partial class UndoPlay
             return;
         }
 
-        _on.Add(new("ratio set", "", $"failing {percent}% of tasks every 10s") { Slot = "ratio" });
+        var badge = $"failing {percent}% of tasks every 10s";
+        var ratio = new Switch("ratio set", "", badge) { Slot = "ratio" };
+        if (seconds is { } length)
+        {
+            // The same value with another time replaces the earlier time.
+            _on.End(one => one.Badge == badge && one.OverFrom < double.MaxValue);
+            ratio.SureUntil = Now + length;
+            ratio.OverFrom = Now + length;
+        }
+
+        _on.Add(ratio);
     }
 
     private void ChooseEntry()
@@ -416,7 +456,8 @@ internal sealed partial class UndoPlay
     {
         if (SeveralTasks().IsMatch(badge))
         {
-            return _run.Cluster.View.MadeUnhealthy.Select(id => $"1 task unhealthy: {id}");
+            return _run.Cluster.Simulator.TaskChecks.MadeUnhealthy
+                .Select(task => $"1 task unhealthy: {task.Id.Value}");
         }
 
         var agents = AgentList().Match(badge);

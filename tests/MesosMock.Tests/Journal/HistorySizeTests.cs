@@ -30,7 +30,7 @@ public sealed class HistorySizeTests
     }
 
     [Fact]
-    public void Only_the_newest_of_actions_with_many_targets_can_be_undone()
+    public void Actions_with_many_targets_push_out_only_those_that_are_over()
     {
         var cluster = new TestCluster();
         cluster.Act("agents deactivate agent:S0");
@@ -40,10 +40,10 @@ public sealed class HistorySizeTests
 
         for (var i = 0; i < 10; i++)
         {
-            history.Add(new PastAction(first.Info, result, effects: []));
+            history.Add(new PastAction(first.Info, result, ActionOutcome.Done, cluster.Simulator));
         }
 
-        Assert.Equal(2, history.Undoable.Count());
+        Assert.Equal([result, result, first.Result], history.Undoable.Select(past => past.Result));
     }
 
     [Fact]

@@ -231,15 +231,16 @@ public sealed class ActionEffectTests
         "undo", new ScriptedRun().Play("break event(OFFERS); wait 10; undo").Story.Line);
 
     [Fact]
-    public void An_undo_has_its_own_story_if_that_of_its_action_has_a_repair()
+    public void The_undo_of_a_repaired_action_leaves_the_same_failure_of_a_later_one()
     {
         var run = new ScriptedRun().Play(
             "agents deactivate agent:S0; agents reactivate agent:S0; agents deactivate agent:S0");
-        var undo = $"undo {run.Hand.Stories[0].Sequence}";
+        var undo = new Command.Act($"undo {run.Hand.Stories[0].Sequence}");
 
-        run.Play(undo);
+        var reply = run.Hand.Cluster.Apply(undo);
 
-        Assert.Equal(undo, run.Story.Line);
+        Assert.Contains("is over already", reply.Body);
+        Assert.Single(run.Hand.Cluster.View.ActiveChanges);
     }
 
     [Theory]

@@ -57,7 +57,7 @@ internal static class ActiveChangeMenu
         ActiveChange item, char letter, FaultView[] faults, ConsoleContext context)
     {
         var entry = new MenuEntry(
-            letter, ActiveChangeText.TitleOf(item), () => context.Act(item.EndLine))
+            letter, ActiveChangeText.TitleOf(item), () => context.Act(item.KeyLine))
         {
             Tone = ActiveChangeText.ToneOf(item),
             LiveNote = () => NoteOf(item, context.View),

@@ -37,30 +37,39 @@ internal static class KeyBar
     ];
 
     /// <summary>The undo key says what it would take back, if only the keys after it have to give
-    /// way for that.</summary>
+    /// way for that. Else it names the kind of failure.</summary>
     public static List<BarKey> Choose(ConsoleApp app, int width)
     {
         var plain = Choose(app, width, undoLabel: null);
-        if (app.Context is not { IsReadOnly: false, View.NextUndo.Label: var label })
+        if (app.Context is not { IsReadOnly: false, View.NextUndo: { } next })
         {
             return plain;
         }
 
-        var telling = Choose(app, width, ShortId.Words(label));
-        return NamesUpToUndo(telling).SequenceEqual(NamesUpToUndo(plain))
-            && telling.Exists(key => key.Name == GlobalKeys.Undo)
-            ? telling
-            : plain;
+        var telling = Choose(app, width, ShortId.Words(next.Label));
+        if (HasUndo(telling) && NamesUpToUndo(telling).SequenceEqual(NamesUpToUndo(plain)))
+        {
+            return telling;
+        }
+
+        // The help lists the key that quits, too.
+        var brief = Choose(app, width, next.BriefLabel);
+        brief = HasUndo(brief) ? brief : Choose(app, width, next.BriefLabel, leftOut: "quit");
+        return HasUndo(brief) ? brief : plain;
     }
+
+    private static bool HasUndo(List<BarKey> bar) => bar.Exists(key => key.Name == GlobalKeys.Undo);
 
     private static IEnumerable<string> NamesUpToUndo(List<BarKey> bar) =>
         bar.Select(key => key.Name).TakeWhile(name => name != GlobalKeys.Undo);
 
-    private static List<BarKey> Choose(ConsoleApp app, int width, string? undoLabel)
+    private static List<BarKey> Choose(
+        ConsoleApp app, int width, string? undoLabel, string? leftOut = null)
     {
         var all = app.Bindings;
         var keys = (
             from key in Keys
+            where key.Name != leftOut
             let binding = all.FirstOrDefault(one => one.Name == key.Name && one.Applies())
             where binding is { IsRefusal: false }
             let rank = binding.FindRank()

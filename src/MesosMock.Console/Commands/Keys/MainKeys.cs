@@ -34,7 +34,7 @@ internal static class MainKeys
         new("m", "open the master failover menu", ["master"]),
         new("P", "restart or pause the framework", [SchedulerKeys.Process]),
         new("x", "more actions", ["chaos"]),
-        new("u", "undo what still acts", [GlobalKeys.Undo]),
+        new("u", "end the newest failure", [GlobalKeys.Undo]),
         new("!", "undo all failures", [HealKey.Name]),
     ]);
 

@@ -67,9 +67,21 @@ internal static class WaitKeys
             return null;
         }
 
-        // The list has one entry, and so one line, for all agents in the same condition.
+        // The doubt names only one of the agents that are down.
         var isOfOutage = doubt?.Kind == DoubtKind.NotDetected;
-        return isOfOutage || view.ActiveChanges.Any(change => change.EndLine == line)
+        List<ActiveChange> causes =
+        [
+            .. from one in view.ActiveChanges
+               where isOfOutage ? AgentConditions.IsOutage(one.Condition) : one.EndLine == line
+               select one,
+        ];
+        if (causes is [var only] && view.NextUndo is { } next && only.Action == next.Sequence)
+        {
+            var undo = context.FindKey(GlobalKeys.Undo, context.Everywhere);
+            return Hint(undo, ShortId.Words(next.Label));
+        }
+
+        return isOfOutage || causes is not []
             ? Hint(context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere), "end that")
             : Hint(context.Hints.OfCommand(line), "end that", verb: "type");
     }

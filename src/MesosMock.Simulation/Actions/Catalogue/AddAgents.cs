@@ -47,7 +47,7 @@ internal sealed class AddAgents : ClusterAction
                 [.. added.Select(agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value))],
             UndoAction = "agents remove " + SelectorWriter.Write(
                 TargetKind.Agent, added.Select(SelectorMatcher.ShortIdOf)),
-            Effects = [new(() => added.Exists(agent => agent.IsReachable))],
+            Lasts = () => added.Exists(agent => agent.IsReachable),
         };
     }
 }

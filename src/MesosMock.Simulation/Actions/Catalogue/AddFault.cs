@@ -72,7 +72,7 @@ internal sealed class AddFault : ClusterAction
         {
             Facts = (rule.FailedAgents ?? facts) with { RuleAdded = number },
             UndoAction = $"fault heal {number}",
-            Effects = [FaultAction.EffectOf(rule, endsByHealing: true)],
+            Begun = [new ActiveRule(number)],
         };
     }
 

@@ -38,8 +38,7 @@ internal sealed class AgentAction(ActionInfo info)
                 agent,
                 AgentParameters.DetectionOf(context),
                 isExact: context.Arguments.Given.Contains(AgentParameters.Detect.Name)),
-            EffectOn = AgentEffects.OfOutage,
-            UndoneBy = _ => "agents heal",
+            Begins = (agent, _) => new ActiveOutage(agent, agent.Outage),
         },
         new(new ActionInfo(
             "agents partition",
@@ -69,8 +68,7 @@ internal sealed class AgentAction(ActionInfo info)
             Forecast = ForecastPartition,
             Prepare = CountAffected,
             Act = Partition,
-            EffectOn = AgentEffects.OfOutage,
-            UndoneBy = _ => "agents heal",
+            Begins = (agent, _) => new ActiveOutage(agent, agent.Outage),
         },
         new(new ActionInfo(
             "agents restart",
@@ -90,8 +88,7 @@ internal sealed class AgentAction(ActionInfo info)
             Prepare = CountAffected,
             Act = (agent, context) =>
                 context.Simulator.AgentOutages.Restart(agent, AgentParameters.DownOf(context)),
-            EffectOn = AgentEffects.OfOutage,
-            UndoneBy = _ => "agents heal",
+            Begins = (agent, _) => new ActiveOutage(agent, agent.Outage),
         },
         new(new ActionInfo(
             "agents new-id",
@@ -164,8 +161,9 @@ internal sealed class AgentAction(ActionInfo info)
                 agent,
                 context.Arguments.OptionalDuration(Grace),
                 context.Arguments.Flag(MarkGone)),
-            EffectOn = AgentEffects.OfDrain,
-            UndoneBy = context => context.Arguments.Flag(MarkGone) ? null : "agents reactivate",
+            Begins = (agent, context) => context.Arguments.Flag(MarkGone)
+                ? null
+                : new ActiveDeactivation(agent, IsDrain: true),
         }, AgentCondition.Draining),
         OperatorAction.Of(new(new ActionInfo(
             "agents deactivate",
@@ -189,8 +187,7 @@ internal sealed class AgentAction(ActionInfo info)
                 : null,
             Prepare = CountAffected,
             Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: false),
-            EffectOn = AgentEffects.OfDeactivation,
-            UndoneBy = _ => "agents reactivate",
+            Begins = (agent, _) => new ActiveDeactivation(agent, IsDrain: false),
         }, AgentCondition.Deactivated),
         OperatorAction.Of(new(new ActionInfo(
             "agents reactivate",
@@ -207,14 +204,14 @@ internal sealed class AgentAction(ActionInfo info)
         })
         {
             // Unlike the operator's REACTIVATE_AGENT call, the reactivate action also ends a
-            // running drain: that is how a drain is undone.
+            // running drain.
             Refuse = (agent, _) =>
                 agent.IsDeactivated ? null : $"agent {NameOf(agent)} is active already",
             Forecast = (agents, _) => agents.All(agent => agent.IsRegistered)
                 ? $"offers {Names(agents)} again"
                 : null,
-            Act = Reactivate,
-            UndoneBy = _ => "agents deactivate",
+            Act = (agent, context) => context.Simulator.Agents.SetActive(agent, isActive: true),
+            Opposite = "agents deactivate",
         }),
         new(new ActionInfo(
             "agents remove",
@@ -318,8 +315,7 @@ internal sealed class AgentAction(ActionInfo info)
             Forecast = (agents, _) =>
                 $"offers {Names(agents)} to nobody from now on; outstanding offers stay",
             Act = (agent, _) => agent.IsWithheld = true,
-            EffectOn = (agent, _) => new(() => agent.KeepsItsId && agent.IsWithheld),
-            UndoneBy = _ => "offers release",
+            Begins = (agent, _) => new WithheldAgent(agent),
         },
         new(new ActionInfo(
             "offers release",
@@ -338,7 +334,7 @@ internal sealed class AgentAction(ActionInfo info)
                 agent.IsWithheld ? null : $"agent {NameOf(agent)} is not withheld",
             Forecast = (agents, _) => $"offers {Names(agents)} again",
             Act = (agent, context) => Release(agent, context.Simulator),
-            UndoneBy = _ => "offers withhold",
+            Opposite = "offers withhold",
         },
     ];
 
@@ -473,32 +469,22 @@ internal sealed class AgentAction(ActionInfo info)
     private static void HealAll(IReadOnlyList<Agent> agents, ActionContext context)
     {
         FaultsOf(context).Heal(agents.Select(FaultSubject.Of));
-        var endsWindows = context.Undone is null or { Info.SchedulesOutage: true };
-        if (endsWindows && MaintenanceAction.CallOff(agents, context.Simulator))
+        var simulator = context.Simulator;
+        var details = context.Details;
+        if (MaintenanceAction.CallOff(agents, simulator))
         {
-            context.Details.AlsoEnded.Add($"maintenance of {context.Details.Targets.Short}");
-        }
-
-        if (context.Undone is { Info.SchedulesOutage: true })
-        {
-            return;
+            details.AlsoEnded.Add($"maintenance of {details.Targets.Short}");
         }
 
         foreach (var agent in agents.Where(CanReturn))
         {
-            context.Details.HasEndedOutage = true;
-            if (!context.TryTakeBack(agent))
+            details.HasEndedOutage = true;
+            if (simulator.AgentOutages.FindEarlier(agent) is { Kind: AgentOutageKind.Partitioned })
             {
-                AgentEffects.EndAllOutages(agent, context);
+                details.AlsoEnded.Add($"partition of {NameOf(agent)}");
             }
-        }
-    }
 
-    private static void Reactivate(Agent agent, ActionContext context)
-    {
-        if (!context.TryTakeBack(agent))
-        {
-            context.Simulator.Agents.SetActive(agent, isActive: true);
+            simulator.Agents.Return(agent);
         }
     }
 

@@ -88,7 +88,7 @@ internal static class BreakActions
         })
         {
             Refuse = RefuseMissing,
-            Act = Remove,
+            Act = context => Remove(context.Arguments.OptionalInteger(Number), context),
         },
     ];
 
@@ -99,14 +99,29 @@ internal static class BreakActions
         context.Details.NextStop = context.Simulator.Messages.NextStopped?.View;
     }
 
-    private static ActionOutcome Stop(ActionContext context)
+    /// <summary>Removes the breakpoint with a number, or all for null.</summary>
+    public static ActionOutcome Remove(int? number, ActionContext context)
     {
         var breakpoints = context.Simulator.Breakpoints;
-        breakpoints.Stop();
+        var stoodAt = breakpoints.Current;
+        context.Details.Name = breakpoints.All.FirstOrDefault(one => one.Number == number)?.Title
+            ?? "";
+        context.Details.Count = breakpoints.Remove(number);
+        if (breakpoints.Current != stoodAt)
+        {
+            NoteGoingOn(context);
+        }
+
+        return ActionOutcome.Done;
+    }
+
+    private static ActionOutcome Stop(ActionContext context)
+    {
+        context.Simulator.Breakpoints.Stop();
         return ActionOutcome.Done with
         {
             UndoAction = ResumeTime,
-            Effects = [new(() => breakpoints.IsStopped)],
+            Begun = [new PausedClock(IsStop: true)],
         };
     }
 
@@ -129,7 +144,7 @@ internal static class BreakActions
         {
             UndoAction = added.View.ClearLine,
             Warning = added.FindWarning(),
-            Effects = [new(() => breakpoints.All.Contains(added))],
+            Begun = [new ActiveBreakpoint(added)],
         };
     }
 
@@ -138,22 +153,6 @@ internal static class BreakActions
         var next = context.Simulator.Messages.NextStopped!; // not refused
         var reply = context.Simulator.Messages.Send(next);
         return MessageActions.Sent(next, reply, context);
-    }
-
-    private static ActionOutcome Remove(ActionContext context)
-    {
-        var breakpoints = context.Simulator.Breakpoints;
-        var stoodAt = breakpoints.Current;
-        var number = context.Arguments.OptionalInteger(Number);
-        context.Details.Name = breakpoints.All.FirstOrDefault(one => one.Number == number)?.Title
-            ?? "";
-        context.Details.Count = breakpoints.Remove(number);
-        if (breakpoints.Current != stoodAt)
-        {
-            NoteGoingOn(context);
-        }
-
-        return ActionOutcome.Done;
     }
 
     private static ActionSentence? RefuseMissing(ActionContext context)

@@ -237,7 +237,7 @@ internal static class ClusterActions
         return ActionOutcome.Done with
         {
             UndoAction = "time resume",
-            Effects = [new(() => simulator.Clock.IsPaused)],
+            Begun = [new PausedClock(IsStop: false)],
         };
     }
 
@@ -261,7 +261,7 @@ internal static class ClusterActions
         {
             UndoAction = "record stop",
             IsInEffect = Records,
-            Effects = [new(Records)],
+            Lasts = Records,
         };
 
         bool Records() => simulator.JournalRecord == name;
@@ -318,7 +318,7 @@ internal static class ClusterActions
         {
             UndoAction = $"time speed {Text(clock.Speed)}",
             IsInEffect = HasSpeed,
-            Effects = isNewAndUnusual ? [new(HasSpeed) { MayReturn = true }] : [],
+            Begun = isNewAndUnusual ? [new ClockSpeed(speed, clock.Speed)] : [],
         };
 
         bool HasSpeed() => context.Simulator.Clock.Speed.Equals(speed);

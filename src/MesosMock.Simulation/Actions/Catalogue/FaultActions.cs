@@ -16,7 +16,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         {
             AppliesTo = rule => rule.State != FaultState.Armed,
             Act = (rule, _) => rule.Arm(),
-            UndoneBy = "fault disarm",
+            Opposite = "fault disarm",
         },
         new(
             "fault fire",
@@ -25,7 +25,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
             "Fires the rule now, or at its next opportunity, at any probability above 0.")
         {
             Act = (rule, details) => details.Count = rule.Fire(),
-            UndoneBy = Heal,
+            Opposite = Heal,
         },
         new(
             "fault disarm",
@@ -35,7 +35,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         {
             AppliesTo = rule => rule.State != FaultState.Disarmed,
             Act = (rule, _) => rule.Disarm(),
-            UndoneBy = "fault arm",
+            Opposite = "fault arm",
         },
         new(
             Heal,
@@ -83,7 +83,7 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
     public required Action<FaultRule, ActionDetails> Act { get; init; }
 
     /// <summary>The action that undoes this action for the same rule; null for none.</summary>
-    public string? UndoneBy { get; init; }
+    public string? Opposite { get; init; }
 
     public override ActionOutcome Run(ActionContext context)
     {
@@ -92,24 +92,14 @@ internal sealed class FaultAction(string name, ActionRole role, string title, st
         Act(rule, context.Details);
         return ActionOutcome.Done with
         {
-            UndoAction = UndoneBy is { } undo ? $"{undo} {rule.Number}" : null,
-            Effects = role == ActionRole.Failure ? [EffectOf(rule, UndoneBy == Heal)] : [],
+            UndoAction = Opposite is { } undo ? $"{undo} {rule.Number}" : null,
+            Begun = role == ActionRole.Failure
+                ? [new ActiveRule(rule.Number, IsOnlyArmed: Opposite != Heal)]
+                : [],
         };
     }
 
     public static string WordOf(FaultState state) => state.ToString().ToLowerInvariant();
-
-    /// <param name="rule">A rule that an action has added, armed or fired.</param>
-    /// <param name="endsByHealing">Whether the action's undo heals it, and not only disarms it.
-    /// </param>
-    public static ActionEffect EffectOf(FaultRule rule, bool endsByHealing)
-    {
-        // The history must not keep a rule that the engine has dropped, with all its tasks.
-        var faults = rule.Simulator.Faults;
-        var number = rule.Number;
-        return new(() => faults.Find(number) is { IsActive: true } found
-            && (endsByHealing || found.State != FaultState.Disarmed));
-    }
 
     public override ActionRefusal? WhyNot(ActionContext context)
     {
@@ -145,17 +135,22 @@ internal sealed class TargetFaults(ActionContext context, FaultTargetKind kind)
 {
     public bool Affects(FaultSubject subject) => ActiveRules.Any(rule => rule.Concerns(subject));
 
-    /// <summary>Heals the fault rules that affect only the targets being healed. An undo heals
-    /// none, since other actions have added them.</summary>
+    /// <summary>An undo heals no rule of its targets, since other actions have added them.
+    /// </summary>
+    public void NoteGoingOn(IEnumerable<FaultSubject> subjects) => context.Details.GoingOn.AddRange(
+        from rule in ActiveRules
+        where rule.IsActive && subjects.Any(subject => rule.Concerns(subject))
+        select rule.Name);
+
+    /// <summary>Heals the fault rules that affect only the targets being healed.</summary>
     public void Heal(IEnumerable<FaultSubject> subjects)
     {
         var healed = subjects.ToArray();
         var texts = healed.Select(subject => subject.Text).ToHashSet(StringComparer.Ordinal);
         foreach (var rule in ActiveRules.Where(ConcernsHealed).ToArray())
         {
-            var concernsOthers = FaultTargets.All(kind, context.Simulator)
+            var goesOn = FaultTargets.All(kind, context.Simulator)
                 .Any(subject => !texts.Contains(subject.Text) && rule.Concerns(subject));
-            var goesOn = concernsOthers || context.Undone is not null;
             if (rule.IsActive)
             {
                 var names = goesOn ? context.Details.GoingOn : context.Details.AlsoEnded;

@@ -68,8 +68,7 @@ internal sealed class FrameworkAction(ActionInfo info)
                     context.Simulator.Timers.Set(end, context.Simulator.Now + span);
                 }
             },
-            EffectOn = EffectOfPause,
-            UndoneBy = _ => "frameworks heal",
+            Begins = (framework, _) => new StarvedFramework(framework, framework.OfferPause),
         },
         new(new ActionInfo(
             "frameworks error",
@@ -176,17 +175,6 @@ internal sealed class FrameworkAction(ActionInfo info)
 
     private static ActionSentence RefuseStarved(Framework framework) => new ActionSentence(
         $"offers to framework {NameOf(framework)} are stopped already").OfActiveFailure();
-
-    private static ActionEffect EffectOfPause(Framework framework, ActionContext context)
-    {
-        var pause = framework.OfferPause;
-        var table = context.Simulator.FrameworkTable;
-        return new(() => framework.OfferPause == pause
-            && (table.IsKnown(framework) || table.Unrecovered.Contains(framework)))
-        {
-            End = _ => ResumeOffers(framework, context.Simulator),
-        };
-    }
 
     private static string ForecastDisconnect(
         IReadOnlyList<Framework> frameworks, ActionContext context)

@@ -23,12 +23,7 @@ internal static class HealthActions
         {
             Refuse = RefuseUnhealthy,
             Act = (task, context) => context.Simulator.TaskChecks.MakeUnhealthy(task),
-            EffectOn = (task, context) =>
-                new(() => context.Simulator.TaskChecks.IsMadeUnhealthy(task))
-                {
-                    End = _ => context.Simulator.TaskChecks.Heal(task),
-                },
-            UndoneBy = _ => Healthy,
+            Begins = (task, _) => new UnhealthyTask(task),
         },
         new(new ActionInfo(
             Healthy, "pass task's health check", "Undoes tasks unhealthy.")

@@ -32,37 +32,13 @@ internal static class MaintenanceAction
         Refuse = Refuse,
         Prepare = CountAffected,
         ActOnAll = Announce,
-        EffectOn = (agent, context) =>
-        {
-            var window = agent.WindowOfAction;
-            return new(() => agent.WindowOfAction == window && HasWindow(agent, context.Simulator));
-        },
-        UndoneBy = _ => "agents heal",
+        Begins = (agent, _) => new ActiveMaintenance(agent, agent.WindowOfAction),
     };
 
     /// <summary>Whether the schedule still has the window that this action gave an agent.</summary>
     public static bool HasWindow(Agent agent, Simulator simulator) =>
         agent.WindowOfAction is { } window
         && simulator.Maintenance.WindowOf(MaintenancePlan.MachineOf(agent)) == window;
-
-    /// <summary>The windows that this action has scheduled, and that are not over.</summary>
-    public static IReadOnlyList<PlannedMaintenance> FindWindows(Simulator simulator)
-    {
-        // Each snapshot asks, and a large cluster rarely has a schedule.
-        if (simulator.Maintenance.Schedule.Windows.Count == 0)
-        {
-            return [];
-        }
-
-        return
-        [
-            .. from agent in simulator.AgentTable.All
-               where HasWindow(agent, simulator)
-               let end = agent.WindowEnd?.Due
-               let start = agent.WindowOfAction?.Start.ToInstant()
-               select new PlannedMaintenance(agent.Id, IsDown: end is not null, end ?? start),
-        ];
-    }
 
     /// <summary>Ends the maintenance windows that this action created. Windows that an operator
     /// posted to the master stay.</summary>

@@ -21,21 +21,15 @@ internal static class OperatorAction
         },
         Act = (agent, context) =>
         {
-            agent.ComingConditions = coming is { } condition
-                ? [.. agent.ComingConditions, condition]
-                : FindSpared(agent, context.Undone);
+            // A call without a condition of its own ends the coming ones.
+            agent.ComingConditions =
+                coming is { } condition ? [.. agent.ComingConditions, condition] : [];
             context.Simulator.Masters.WaitingCalls.Make(
                 [agent], () => ActIfPossible(call, agent, context), context.Simulator);
         },
-        EffectOn = call.EffectOn,
-        UndoneBy = call.UndoneBy,
+        Begins = call.Begins,
+        Opposite = call.Opposite,
     };
-
-    /// <summary>The coming conditions that an undo leaves. Any other call ends them all.</summary>
-    private static AgentCondition[] FindSpared(Agent agent, PastAction? undone) =>
-        undone?.FindEffectOn(agent)?.Condition is { } ended
-            ? [.. agent.ComingConditions.Where(condition => condition != ended)]
-            : [];
 
     private static void ActIfPossible(AgentAction call, Agent agent, ActionContext context)
     {

@@ -57,8 +57,7 @@ internal static class ProcessActions
                 tasks,
                 context,
                 (host, process) => host.Pause(process, context.Arguments.OptionalDuration(For))),
-            EffectOn = EffectOfPause,
-            UndoneBy = _ => Resume,
+            Begins = (task, _) => new PausedTask(task),
         },
         new(new ActionInfo(
             Resume, "resume task's process", "Sends SIGCONT to paused processes.")
@@ -137,12 +136,6 @@ internal static class ProcessActions
         var isRunning = process.IsRunning && process.Id is not null && !ForcedStates.IsOver(task);
         return isRunning ? null : ActionSentence.Of(task.Label, "has no process");
     }
-
-    private static ActionEffect EffectOfPause(ClusterTask task, ActionContext context) =>
-        new(() => task.Process is { IsPaused: true, IsRunning: true } && !ForcedStates.IsOver(task))
-        {
-            End = _ => context.Simulator.RealTasks!.Host.Resume(task.Process!), // it is paused
-        };
 
     /// <summary>Applies an action once to each real process of the given tasks; tasks of one
     /// executor share a process.</summary>

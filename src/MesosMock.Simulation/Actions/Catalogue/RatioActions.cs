@@ -53,12 +53,11 @@ internal static class RatioLines
         var before = overrides.Lasting;
         var active = overrides.Active;
         var intervals = EmulationSettings.All.ToDictionary(key => key, overrides.LastingIntervalOf);
-        overrides.Reset();
-        var configured = overrides.Lasting;
+        var configured = EmulationValues.Of(context.Simulator.Options);
         var changed = EmulationSettings.All
             .Where(key => key.Read(before) != key.Read(configured)
                 || intervals[key] is not null
-                || key.Read(active) != key.Read(configured))
+                || overrides.Entries.FindNewest(key) is { Until: not null })
             .ToArray();
         if (changed.Length == 0)
         {
@@ -69,6 +68,7 @@ internal static class RatioLines
         return ActionOutcome.Done with
         {
             UndoAction = "ratio set " + Of(changed, before) + EveryOption(intervals.Values.Max()),
+            Begun = ActiveSetting.Of(overrides.Reset(changed)),
         };
     }
 
@@ -145,19 +145,12 @@ internal sealed class SetRatios : ClusterAction
             }
         }
 
-        // An undo leaves alone what the user has changed since.
         var overrides = context.Simulator.SettingOverrides;
-        var undone = context.Undone?.Details.Settings;
-        if (undone is not null && changes.Exists(change => IsAsSet(change.Key, undone, overrides)))
-        {
-            changes.RemoveAll(change => !IsAsSet(change.Key, undone, overrides));
-        }
-
         var span = context.Arguments.OptionalDuration(For);
         var every = IntervalOf(context.Arguments);
         var invalid = ReadThen(context, changes, out var laterValues);
         invalid ??= Check(overrides, changes, span);
-        invalid ??= undone is null ? CheckInterval(every, changes) : null;
+        invalid ??= CheckInterval(every, changes);
         invalid ??= CheckCapacity(changes.Concat(laterValues), context.Simulator.Options);
         return invalid ?? Set(changes, laterValues, context);
     }
@@ -175,71 +168,37 @@ internal sealed class SetRatios : ClusterAction
         var every = IntervalOf(context.Arguments);
         var keys = changes.ConvertAll(change => change.Key);
         var before = overrides.Active;
-        var former = ValuesAfterUndo(overrides.Lasting, changes, laterValues);
         var resumption = span is null ? WriteResumption(changes, simulator) : null;
-        var intervals = keys.ToDictionary(key => key, overrides.LastingIntervalOf);
+        var formerEvery = RatioLines.EveryOption(keys.Max(overrides.LastingIntervalOf));
         var isAsBefore = changes.Concat(laterValues).All(change => IsIdle(change, overrides));
-        overrides.Set(laterValues, span: null);
-        overrides.Set(changes, span, every);
-        RestoreIntervals(changes, span, context);
+
+        // A time for a value that is permanent already ends a trial, which no undo brings back.
+        var endsTrial = laterValues.ToLookup(later => HasValue(
+            overrides.Lasting, changes.First(change => change.Key == later.Key)));
+        overrides.ReturnTo([.. endsTrial[true]]);
+        var entries = overrides.Set([.. endsTrial[false]], span: null);
+        entries.AddRange(overrides.Set(changes, span, every));
         context.Details.Settings = new(keys, before, overrides.Active)
         {
             Every = keys.Max(overrides.ActiveIntervalOf),
             Length = span,
-            AfterUndo = former,
-            FormerIntervals = intervals,
         };
 
-        var formerEvery = RatioLines.EveryOption(intervals.Values.Max());
-        var undoArguments = resumption ?? (RatioLines.Of(keys, former) + formerEvery);
+        var former = RatioLines.Of(keys, overrides.Without(entries).Lasting) + formerEvery;
         RemarkOnIdle(changes, context);
-        var switchedOn = changes.Concat(laterValues).Where(SwitchesOn);
         return ActionOutcome.Done with
         {
             Facts = new() { ChangesNothing = isAsBefore },
-            UndoAction = $"ratio set {undoArguments}",
-            IsInEffect = () => changes.Exists(IsActive) || laterValues.Exists(IsNewPermanentValue),
-            Effects = [.. switchedOn.Select(EffectOf)],
+            UndoAction = $"ratio set {resumption ?? former}",
+            IsInEffect = () => entries is []
+                ? changes.Exists(change => HasValue(overrides.Active, change))
+                : entries.Exists(GivesValue),
+            Begun = ActiveSetting.Of(entries),
         };
 
-        bool IsActive(SettingValue change) => HasValue(overrides.Active, change);
-
-        bool IsNewPermanentValue(SettingValue change) =>
-            HasValue(overrides.Lasting, change) && !HasValue(former, change);
-
-        // A value counts if the top line lists it, and an undo would change something.
-        bool SwitchesOn(SettingValue change) =>
-            !change.Key.IsUsual(change.Value, simulator.Options)
-            && (!HasValue(former, change)
-                || overrides.GivenIntervalOf(change.Key) != intervals[change.Key]);
-
-        ActionEffect EffectOf(SettingValue change) =>
-            new(() => IsActive(change)) { MayReturn = true };
-    }
-
-    private static bool IsAsSet(
-        EmulationSetting key, SettingChange change, SettingOverrides overrides) =>
-        key.Read(overrides.Active) == key.Read(change.After);
-
-    /// <summary>The line of an undo has one interval for all its ratios, although only some of
-    /// them may have hit services.</summary>
-    private static void RestoreIntervals(
-        List<SettingValue> changes, TimeSpan? span, ActionContext context)
-    {
-        if (span is not null || context.Undone?.Details.Settings is not { } undone)
-        {
-            return;
-        }
-
-        var overrides = context.Simulator.SettingOverrides;
-        foreach (var change in changes)
-        {
-            if (undone.FormerIntervals.TryGetValue(change.Key, out var interval)
-                && interval != overrides.LastingIntervalOf(change.Key))
-            {
-                overrides.Set([change], span: null, interval);
-            }
-        }
+        bool GivesValue(SettingEntry entry) =>
+            entry == overrides.Entries.FindNewest(entry.Change.Key)
+            || entry == overrides.Entries.FindLasting(entry.Change.Key);
     }
 
     /// <summary>A remark for each setting without effect. A setting that returns to its configured
@@ -276,27 +235,14 @@ internal sealed class SetRatios : ClusterAction
             return null;
         }
 
-        var temporaries = overrides.Temporaries.Where(ratio => ratio.Key == change.Key).ToList();
-        if (temporaries.Count == 0)
+        if (overrides.Entries.FindNewest(change.Key)?.Until - simulator.Now is not { } timeLeft)
         {
             return null;
         }
 
-        var timeLeft = temporaries.Max(ratio => ratio.Until) - simulator.Now;
         var pair = RatioLines.Of([change.Key], overrides.Active);
         var every = RatioLines.EveryOption(overrides.GivenIntervalOf(change.Key));
         return $"{pair} for {DurationText.Format(timeLeft)}{every}";
-    }
-
-    /// <summary>
-    /// What an undo restores: the permanent values from before. If the line sets a value that is
-    /// already permanent, to limit a trial in time, it restores the value after that time.
-    /// </summary>
-    private static EmulationValues ValuesAfterUndo(
-        EmulationValues lasting, List<SettingValue> changes, List<SettingValue> laterValues)
-    {
-        var restored = changes.Zip(laterValues).Where(pair => HasValue(lasting, pair.First));
-        return lasting.With(restored.Select(pair => pair.Second));
     }
 
     /// <summary>Parses the <c>then</c> argument: the value that each changed ratio gets when its

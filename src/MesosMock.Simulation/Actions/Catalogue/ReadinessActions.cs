@@ -26,11 +26,7 @@ internal static class ReadinessActions
             Refuse = (task, _) => RefuseUnchecked(task) ?? RefuseIfFailing(task),
             Act = (task, context) => context.Simulator.TaskChecks.CheckNow(
                 task, context.Simulator.Now + context.Arguments.OptionalDuration(For)),
-            EffectOn = (task, context) => new(() => CanMakeReady(task))
-            {
-                End = _ => context.Simulator.TaskChecks.CheckNow(task, context.Simulator.Now),
-            },
-            UndoneBy = _ => Ready,
+            Begins = (task, _) => new UnreadyTask(task),
         },
         new(new ActionInfo(
             Ready, "pass task's readiness check", "Lets the task's failing check pass.")

@@ -69,13 +69,12 @@ internal sealed class ShortageAction : ClusterAction
 
         var shortage = new Shortage(share, context.Simulator.Now + context.Arguments.Duration(For));
         context.Details.Offers = pressure.BeginShortage(shortage);
+        var failure = new ActiveShortage(shortage);
         return ActionOutcome.Done with
         {
             UndoAction = EndLine,
-            IsInEffect = Lasts,
-            Effects = [new(Lasts)],
+            IsInEffect = () => failure.Acts(context.Simulator),
+            Begun = [failure],
         };
-
-        bool Lasts() => ReferenceEquals(pressure.Shortage, shortage);
     }
 }

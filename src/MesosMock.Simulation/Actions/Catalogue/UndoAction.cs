@@ -141,23 +141,12 @@ internal sealed class UndoAction : ClusterAction
             return refusal;
         }
 
-        var line = past.Result.UndoAction!; // not refused, so not null
-        var outcome = context.Simulator.Actions.Run(line, context, past);
-        var hidden = FindHiddenEffects(past);
-        hidden.ForEach(end => end(context.Details));
-        if (outcome.Refusal is not null && hidden is not [])
-        {
-            outcome = ActionOutcome.Done;
-        }
-
-        if (outcome.Refusal is not null && HasEndedWithTasks(past, context))
-        {
-            outcome = ActionOutcome.Unchanged;
-        }
-
+        var outcome = past.HasBegunFailures
+            ? EndFailures(past, context)
+            : context.Simulator.Actions.Run(past.Result.UndoAction!, context); // not refused
         if (outcome.Refusal is { } impossible)
         {
-            return RefuseForNow(past, impossible);
+            return RefuseForNow(past, impossible.Sentence.FormText);
         }
 
         past.IsDone = true;
@@ -174,6 +163,24 @@ internal sealed class UndoAction : ClusterAction
         };
     }
 
+    private static ActionOutcome EndFailures(PastAction past, ActionContext context)
+    {
+        if (past.FindEndable() is not [var first, ..] all)
+        {
+            return ActionOutcome.Unchanged;
+        }
+
+        object[] targets = [.. all.Select(failure => failure.Target).OfType<object>()];
+        if (targets is not [])
+        {
+            context.Details.Targets = UndoText.NameTargets(past, all);
+            context.Simulator.Observers.OnTargetsChosen(targets);
+        }
+
+        first.End(all, context);
+        return ActionOutcome.Done with { Touched = [.. targets.Select(TouchedTarget.Of)] };
+    }
+
     /// <summary>Why an action cannot be undone; null if no obstacle is known before the
     /// attempt.</summary>
     private static ActionRefusal? Refuse(PastAction past, ActionContext context)
@@ -183,36 +190,29 @@ internal sealed class UndoAction : ClusterAction
             return RefuseAsFinal(past);
         }
 
-        if (past.IsInEffect is not null && !past.IsInEffect())
+        if (past.IsInEffect?.Invoke() is false && !past.IsActive)
         {
             return RefuseAsOver(past);
         }
 
-        var refusalsByLine = context.Simulator.Actions.Check(undoLine);
-        if (refusalsByLine.Single() is { } refusal)
+        if (!past.HasBegunFailures)
         {
-            var isPossible = HasEndedWithTasks(past, context) || FindHiddenEffects(past) is not [];
-            return isPossible ? null : RefuseForNow(past, refusal);
+            var refusal = context.Simulator.Actions.Check(undoLine).Single();
+            return refusal is null ? null : RefuseForNow(past, refusal.Sentence.FormText);
         }
 
-        // The undo line would only end what another action has done to the same targets.
-        return past.IsUndoneByTarget && !past.ActiveEffects.Any() ? RefuseAsOver(past) : null;
+        if (past.FindEndable() is not [var first, ..] all)
+        {
+            return HasEndedWithTasks(past, context) ? null : RefuseAsOver(past);
+        }
+
+        return first.WhyNoEnd(all, context) is { } reason ? RefuseForNow(past, reason) : null;
     }
 
-    /// <summary>How to end the action's effects on frameworks and tasks. The undo line misses
-    /// those that a new master does not know yet.</summary>
-    private static List<Action<ActionDetails>> FindHiddenEffects(PastAction past) =>
-    [
-        .. past.ActiveEffects.Where(effect => effect.Target is Framework or ClusterTask)
-            .Select(effect => effect.End)
-            .OfType<Action<ActionDetails>>(),
-    ];
-
-    private static ActionRefusal RefuseForNow(PastAction past, ActionRefusal ofUndoLine) =>
+    private static ActionRefusal RefuseForNow(PastAction past, string reason) =>
         past is { WasActive: true, IsActive: false }
             ? RefuseAsOver(past)
-            : ActionRefusal.Impossible(
-                $"cannot undo \"{past.Result.Title}\" now: {ofUndoLine.Sentence.FormText}");
+            : ActionRefusal.Impossible($"cannot undo \"{past.Result.Title}\" now: {reason}");
 
     private static bool CanUndo(PastAction past, ActionContext context) =>
         Refuse(past, context) is null;

@@ -151,17 +151,16 @@ internal static class SettingText
             : $"{DescribeHits(change)} are hit{every}{DescribeLength(change)} {was}";
     }
 
-    /// <summary>What an undo of the change would do, such as <c>stop failing tasks</c>.</summary>
-    public static string UndoLabelOf(SettingChange change)
+    /// <summary>What the undo of a change would do, such as <c>stop failing tasks</c>.</summary>
+    public static string UndoLabelOf(IReadOnlyList<EmulationSetting> keys, EmulationValues after)
     {
-        if (change.Keys is not [var key])
+        if (keys is not [var key])
         {
-            var endsAll = change.Keys.All(
-                one => one.Read(change.AfterUndo) is RatioValue.Share { Value: 0 });
+            var endsAll = keys.All(one => one.Read(after) is RatioValue.Share { Value: 0 });
             return endsAll ? "end the ratios" : "restore the ratios";
         }
 
-        var value = key.Read(change.AfterUndo);
+        var value = key.Read(after);
         return value is RatioValue.Share { Value: 0 }
             ? DescribeStop(key)
             : $"return to {TextOf(value)}";

@@ -33,14 +33,8 @@ internal sealed record TargetNames(string Long, string Short, int Count)
     public static TargetNames Of(
         TargetKind kind, IReadOnlyList<object> targets, ActionContext context)
     {
-        if (context.Undone?.Details.Targets is { } same && same.Count == targets.Count)
-        {
-            return same;
-        }
-
         var line = context.Line;
-        var takesAll = context.Undone is null && line.Mode == TargetMode.All
-            && context.Details.LeftOut == 0;
+        var takesAll = line.Mode == TargetMode.All && context.Details.LeftOut == 0;
         return Of(kind, targets, takesAll ? line.Selectors : [], context.Simulator);
     }
 

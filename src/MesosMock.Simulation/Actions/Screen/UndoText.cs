@@ -9,13 +9,14 @@ internal static class UndoText
     public const string RecordIsComplete = "the record is complete";
 
     /// <summary>What the undo of an active action would do, such as <c>bring S3 back</c>.</summary>
-    public static string LabelOf(PastAction past, AgentOutages outages)
+    public static string LabelOf(PastAction past, Simulator simulator)
     {
         var details = past.Details;
-        var names = NameActiveTargets(past).Short;
+        var failures = past.FindEndable();
+        var names = NameTargets(past, failures).Short;
         return past.Info.Name switch
         {
-            "agents kill" when HidesOutage(past, outages) => $"undo the kill of {names}",
+            "agents kill" when failures.Exists(HidesOutage) => $"undo the kill of {names}",
             "agents kill" or "agents partition" or "agents restart" => $"bring {names} back",
             "agents drain" => $"end the drain of {names}",
             "agents deactivate" => $"reactivate {names}",
@@ -36,10 +37,29 @@ internal static class UndoText
             "time speed" =>
                 string.Create(CultureInfo.InvariantCulture, $"return to {details.Clock.Speed}x"),
             BreakActions.Noun => "remove the breakpoint",
-            _ when details.Settings is { } change => SettingText.UndoLabelOf(change),
+            _ when details.Settings is { } change => SettingText.UndoLabelOf(
+                change.Keys,
+                simulator.SettingOverrides.Without(ActiveSetting.EntriesOf(failures)).Active),
             _ => $"end {details.Name}",
         };
+
+        bool HidesOutage(ActiveFailure kill) =>
+            kill.Target is Agent agent && simulator.AgentOutages.FindEarlier(agent) is not null;
     }
+
+    /// <summary>The same for a narrow key bar, such as <c>undo kill</c>.</summary>
+    public static string BriefLabelOf(PastAction past) => past.Info.Name switch
+    {
+        "agents kill" or SchedulerActions.Kill => "undo kill",
+        "agents partition" => "undo partition",
+        "agents restart" => "undo restart",
+        "agents drain" => "undo drain",
+        "master failover" => "end failover",
+        ShortageAction.Name => "end shortage",
+        "time pause" or BreakActions.StopTime => "resume time",
+        _ when past.Details.Settings is not null => "undo ratio",
+        _ => past.Result.Facts.RuleAdded is null ? "undo" : "undo fault",
+    };
 
     /// <param name="details">The facts of an undo that has just run.</param>
     public static string AnswerOf(ActionDetails details)
@@ -116,20 +136,13 @@ internal static class UndoText
         return details.GoesOn ? $"{removed}; {AnswerText.OfGoingOn(details)}" : removed;
     }
 
-    private static bool HidesOutage(PastAction kill, AgentOutages outages) =>
-        kill.ActiveEffects.Any(
-            effect => effect.Target is Agent agent && outages.FindEarlier(agent) is not null);
-
-    /// <summary>Some targets of an action may be well again.</summary>
-    private static TargetNames NameActiveTargets(PastAction past)
+    /// <summary>Names the targets of those failures of an action that are left.</summary>
+    public static TargetNames NameTargets(PastAction past, IEnumerable<ActiveFailure> left)
     {
         var all = past.Details.Targets;
-        if (!past.IsUndoneByTarget || past.Info.Targets is not { } kind)
-        {
-            return all;
-        }
-
-        object[] active = [.. past.ActiveEffects.Select(effect => effect.Target).OfType<object>()];
-        return active.Length == all.Count ? all : TargetNames.Of(kind, active);
+        object[] targets = [.. left.Select(failure => failure.Target).OfType<object>()];
+        return past.Info.Targets is { } kind && targets.Length > 0 && targets.Length != all.Count
+            ? TargetNames.Of(kind, targets)
+            : all;
     }
 }

@@ -85,13 +85,11 @@ internal sealed class HostProcesses(Simulator simulator)
 
     public void Resume(RealProcess process) => SetPaused(process, isPaused: false);
 
-    /// <returns>How many processes were paused.</returns>
-    public int ResumeAll()
+    public void ResumeAll()
     {
         var paused = _running.Values.Where(process => process.IsPaused)
             .OrderBy(process => process.Number).ToList();
         paused.ForEach(Resume);
-        return paused.Count;
     }
 
     /// <summary>Runs a real task's check or health check once.</summary>

@@ -38,6 +38,19 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         _end = duration is null ? null : Simulator.Now + duration.Value;
     }
 
+    public override void Heal()
+    {
+        foreach (var task in Rule.Held.Where(task => task.Kill is null).ToList())
+        {
+            if (task.Plan is { OfFault: (var rule, var former) } plan && rule == Rule.Number)
+            {
+                // Another fault may have begun or ended its flapping meanwhile.
+                var restored = (former ?? new()) with { HealthFlaps = plan.HealthFlaps };
+                Simulator.TaskLifecycle.ChangePlan(task, restored);
+            }
+        }
+    }
+
     public bool OnLeavingStage(ClusterTask task)
     {
         if (task.Stage != TaskStage.Starting || !IsOn)
@@ -67,8 +80,11 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         // Remember first whether the task is long-running, because the crash loop is about to make
         // it short-lived.
         task.IsKnownAsService = task.KeepsRunning(Simulator);
-        task.Plan = TaskPlan.EndingAs(TaskState.Failed, Value(AfterTime)) with
+        task.Plan = new()
         {
+            RunFor = Value(AfterTime),
+            Ends = [(TaskState.Failed, Share: 1)],
+            OfFault = (Rule.Number, task.Plan?.OfFault is { } other ? other.Former : task.Plan),
             ExitStatus = task.Plan?.ExitStatus,
             ReadyAfter = task.Plan?.ReadyAfter,
         };
