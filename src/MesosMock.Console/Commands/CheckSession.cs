@@ -78,7 +78,7 @@ internal sealed class CheckSession(ConsoleContext context)
     /// <summary>The first <c>grade</c> check that applies and has no verdict yet; null for
     /// none.</summary>
     public CheckEntry? Next => Entries.FirstOrDefault(
-        check => check.Obstacle is null && FindVerdict(check) is null);
+        check => check.Obstacle is null && FindVerdict(check.Id) is null);
 
     private ICheckRunner? Runner => context.Sources.CheckRunner;
 
@@ -125,7 +125,7 @@ internal sealed class CheckSession(ConsoleContext context)
     }
 
     /// <summary>The last verdict of a check on the chosen framework; null for none.</summary>
-    public CheckRun? FindVerdict(CheckEntry check)
+    public CheckRun? FindVerdict(string check)
     {
         if (Framework is not { } framework)
         {
@@ -135,7 +135,7 @@ internal sealed class CheckSession(ConsoleContext context)
         return Runs.LastOrDefault(run => run.IsOver
             && run.State != CheckState.Cancelled
             && run.Framework == framework.Info.Name
-            && run.Entry.Id == check.Id);
+            && run.Entry.Id == check);
     }
 
     /// <summary>The <c>grade</c> check run that performed the action with this journal number; null

@@ -57,6 +57,7 @@ internal sealed class ConsoleApp
         successor.Context.Facts = Context.Facts;
         successor.Context.IsReadOnly = Context.IsReadOnly;
         successor.Context.Verdicts = Context.Verdicts;
+        successor.Context.Tried = Context.Tried;
         foreach (var line in Context.LogLines)
         {
             successor.Context.Log(line);
@@ -193,6 +194,7 @@ internal sealed class ConsoleApp
         Context.View = view;
         Context.Checks.Update();
         Context.Verdicts.Update(view, Context.Checks.Runs);
+        Context.Experiments.Update(view);
         Context.Status.Update(view);
         BreakKeys.Follow(Context);
         return Deck.Update(view);
@@ -200,6 +202,7 @@ internal sealed class ConsoleApp
 
     public void Complete(Intent.Act act, CallReply reply)
     {
+        Context.Experiments.OnReply(act, reply);
         switch (reply.Content)
         {
             case ReplyContent.Action { Result: var result }:

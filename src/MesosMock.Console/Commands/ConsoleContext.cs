@@ -46,6 +46,11 @@ internal sealed class ConsoleContext(TimeProvider time)
 
     public CheckSession Checks => field ??= new(this);
 
+    public ExperimentSession Experiments => field ??= new(this);
+
+    /// <summary>It outlives the cluster, since it is about the framework.</summary>
+    public TriedExperiments Tried { get; set; } = new();
+
     public HealKey Heal => field ??= new(this);
 
     /// <summary>It outlives the cluster, since a replay replaces that.</summary>

@@ -50,6 +50,10 @@ internal sealed record ConsoleFacts
 
     public IReadOnlyList<string> Themes { get; init; } = [];
 
+    /// <summary>Lists the failures that the console suggests. The first call reads the checks'
+    /// files, which the start should not wait for.</summary>
+    public Func<IReadOnlyList<CheckFailure>> ListFailures { get; init; } = () => [];
+
     public bool HasClassicKeys { get; init; }
 
     /// <summary>Configured key bindings: the command or action that each keyboard key

@@ -61,13 +61,28 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         var top = WriteFailures(Math.Clamp(size.Height - NewsRowsMin, 1, FailureRowsMax));
         top.AddRange(Warnings.FitRefusals(view, size with { Height = size.Height - top.Count }));
         var room = size with { Height = size.Height - top.Count };
-        List<ToneText> lines = room.Height > 0 ? [.. top, .. WriteNews(view, room)] : top;
+        var experiment = SuggestExperiment(room);
+        room.Height -= experiment.Length;
+        List<ToneText> lines =
+            room.Height > 0 ? [.. top, .. WriteNews(view, room), .. experiment] : top;
         if (HasRoomForMessages(view))
         {
             AddMessages(lines, view, size.Height - lines.Count);
         }
 
         return lines;
+    }
+
+    /// <summary>The line of the next experiment, if its key works here and the news leave it a row.
+    /// </summary>
+    private ToneText[] SuggestExperiment(Size room)
+    {
+        var answerRows = AnswerKeys.FindNewest(Context) is null ? 0 : 1;
+        var hasRow = room.Height >= NewsRowsMin + answerRows;
+        return hasRow && app.Pane == app.Deck.Board
+            && Context.Experiments.Suggest(room.Width) is { } line
+            ? [_fitter.Cut(line)]
+            : [];
     }
 
     /// <summary>Calls and events would distract from a story, a check or an exit. They come

@@ -20,6 +20,15 @@ internal sealed record LiveChecks(
             .ThenBy(check => check == CheckCatalogue.Baseline),
     ];
 
+    /// <summary>The failures that the console suggests, in the order of their checks.</summary>
+    public static IReadOnlyList<CheckFailure> Failures => field ??=
+    [
+        .. from check in All
+           from step in check.Steps
+           where step.Suggested is not null
+           select FailureOf(check, step),
+    ];
+
     /// <summary>Takes requests to replay on a fresh cluster; null if this cluster cannot be
     /// replaced.</summary>
     public FreshClusterRequest? FreshClusters { get; init; }
@@ -76,6 +85,20 @@ internal sealed record LiveChecks(
 
         string? ObstacleOf(Check check) =>
             framework.IsKnown ? FindObstacle(check, framework) : "the framework has been removed";
+    }
+
+    private static CheckFailure FailureOf(Check check, CheckStep step)
+    {
+        // The console names one task, so there is nothing to draw.
+        var own = step.AimedAtOwnTask().Step.Lines[0]
+            .Replace(" --mode one", "", StringComparison.Ordinal);
+        var line = own == Step.Restart ? SchedulerActions.Restart : own;
+        var action = CheckStep.Do(line).Actions.Single();
+        return new(check.Id, step.Suggested ?? "", line, FailureKind.Of(action))
+        {
+            HitsEachApp = check.HitsEachSort,
+            NeedsTask = step.Uses(Template.Agent) || action.EndsTasks,
+        };
     }
 
     private static bool NeedsProcess(Check check) =>

@@ -69,7 +69,7 @@ internal static class StateCapabilities
             : $"Mesos would not send {name}: {reason}";
     }
 
-    private static bool NeedsPartitionAware(TaskState state) => state is TaskState.Dropped
+    public static bool NeedsPartitionAware(TaskState state) => state is TaskState.Dropped
         or TaskState.Gone or TaskState.GoneByOperator or TaskState.Unreachable or TaskState.Unknown;
 
     private static string Names(List<Framework> frameworks) => frameworks is [var only]

@@ -49,6 +49,8 @@ internal static class StoryCopies
             Stops = codec.List(source?.Stops, CopyStop),
             CauseAtStop = codec.TextOrNull(source?.CauseAtStop),
             Frameworks = codec.List(source?.Frameworks, CopyFramework),
+            Failure = codec.PartOrNull(source?.Failure, CopyFailure),
+            Apps = codec.List(source?.Apps, (part, item) => part.Text(item)),
         };
     }
 
@@ -78,6 +80,10 @@ internal static class StoryCopies
         CannotEnd = codec.Flag(source?.CannotEnd),
         IsProbed = codec.Flag(source?.IsProbed),
     };
+
+    private static FailureKind CopyFailure(ViewCodec codec, FailureKind? source) => new(
+        codec.Name(source?.Action),
+        codec.NumberOrNull(source?.State));
 
     private static StoryFramework CopyFramework(ViewCodec codec, StoryFramework? source) => new(
         codec.Name(source?.Name),

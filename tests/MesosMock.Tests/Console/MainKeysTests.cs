@@ -77,7 +77,7 @@ public sealed class MainKeysTests
     [InlineData("7 r", "no offer to rescind here")]
     [InlineData("2 K", "no agent to kill here")]
     [InlineData("Up Up f", "no task to fail here")]
-    [InlineData("Space", "nothing to mark here")]
+    [InlineData("Space", "nothing is left to suggest")]
     [InlineData("7 d", "the list is empty")]
     [InlineData("5 / z z Enter K", "no offer selected")]
     public void A_console_shortcut_that_only_views_or_is_unavailable_sends_no_action(

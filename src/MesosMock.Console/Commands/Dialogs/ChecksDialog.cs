@@ -1,14 +1,16 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>The dialog that lists a framework's <c>grade</c> checks with their verdicts. Enter runs
-/// the selected check, or cancels it if it is running.</summary>
-internal sealed class ChecksDialog(CheckSession checks) : Chooser
+/// <summary>The dialog that lists a framework's <c>grade</c> checks with their verdicts, and below
+/// each the experiments that have tried its failure. Enter plays the selected row, or cancels a
+/// check that is running.</summary>
+internal sealed class ChecksDialog(CheckSession checks, ExperimentSession experiments) : Chooser
 {
     private const int IdColumns = 26;
     private const int StateColumns = 11;
+    private const string TriedLabel = "tried";
 
-    private IReadOnlyList<CheckEntry> _all = [];
-    private List<CheckEntry> _found = [];
+    private IReadOnlyList<Row> _all = [];
+    private List<Row> _found = [];
 
     public override string Title
     {
@@ -34,9 +36,14 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
     {
         get
         {
-            if (_found.ElementAtOrDefault(Selected) is not { } check)
+            if (_found.ElementAtOrDefault(Selected) is not { Check: var check } row)
             {
                 return "";
+            }
+
+            if (row.Tried is var (experiment, _))
+            {
+                return $"Press Enter to try it again: {experiment.Title}.";
             }
 
             if (FindRun(check) is { } run)
@@ -55,10 +62,21 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
     public override int Count => _found.Count;
 
-    private CheckEntry? DefaultCheck => checks.Playing?.Entry ?? checks.Next;
+    /// <summary>The check that plays, else an experiment that has failed, else the next check.
+    /// </summary>
+    private Row? DefaultRow
+    {
+        get
+        {
+            var isAtChecks = checks.Current is { Entry.IsReplay: false } || checks.Playing is { };
+            var failed = _all.FirstOrDefault(row => row.Tried?.State == CheckState.Fail);
+            var check = checks.Playing?.Entry ?? checks.Next;
+            return (isAtChecks ? null : failed) ?? (check is null ? null : new(check));
+        }
+    }
 
-    private bool IsSelectedPlaying =>
-        checks.Playing is { } run && run.Entry.Id == _found.ElementAtOrDefault(Selected)?.Id;
+    private bool IsSelectedPlaying => checks.Playing is { } run
+        && _found.ElementAtOrDefault(Selected)?.IsLike(new(run.Entry)) is true;
 
     public static void Open(ConsoleContext context)
     {
@@ -82,7 +100,7 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         {
             context.Hints.Followed.Add(HintTopic.Checks);
             checks.Survey();
-            var dialog = new ChecksDialog(checks);
+            var dialog = new ChecksDialog(checks, context.Experiments);
             dialog.Synchronize();
             context.Open(dialog);
         }
@@ -99,12 +117,13 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
             entries = [playing, .. entries];
         }
 
-        if (!entries.SequenceEqual(_all))
+        var rows = ListRows(entries);
+        if (!rows.SequenceEqual(_all))
         {
             var wanted = _found.ElementAtOrDefault(Selected);
-            _all = entries;
+            _all = rows;
             Search();
-            SelectCheck(wanted ?? DefaultCheck);
+            SelectRow(wanted ?? DefaultRow);
         }
 
         base.Synchronize();
@@ -112,7 +131,13 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
     public override void Write(int place, TextLine line)
     {
-        var check = _found[place];
+        if (_found[place].Tried is var (experiment, end))
+        {
+            WriteState(line.Add(Tone.Dim, $"  {TriedLabel}"), end).Add(Tone.Text, experiment.Title);
+            return;
+        }
+
+        var check = _found[place].Check;
         var run = FindRun(check);
         var applies = check.Obstacle is null;
         var state = run?.State;
@@ -123,14 +148,8 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
             text = obstacle;
         }
 
-        line.Add(applies ? Tone.Title : Tone.Dim, check.Id).PadTo(IdColumns);
-        if (state is { } known)
-        {
-            var verdict = $"{CheckText.SignOf(known)} {CheckText.WordOf(known)}";
-            line.Add(CheckText.ToneOf(known), verdict);
-        }
-
-        line.PadTo(IdColumns + StateColumns).Add(applies ? Tone.Text : Tone.Dim, text);
+        line.Add(applies ? Tone.Title : Tone.Dim, check.Id);
+        WriteState(line, state).Add(applies ? Tone.Text : Tone.Dim, text);
     }
 
     public override bool Press(string key, ConsoleContext context)
@@ -142,14 +161,14 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
 
         checks.ChooseNextFramework();
         Synchronize();
-        SelectCheck(DefaultCheck);
+        SelectRow(DefaultRow);
         return true;
     }
 
     public override void Enter(ConsoleContext context)
     {
         Synchronize();
-        if (_found.ElementAtOrDefault(Selected) is not { } check)
+        if (_found.ElementAtOrDefault(Selected) is not { } row)
         {
             return;
         }
@@ -159,35 +178,76 @@ internal sealed class ChecksDialog(CheckSession checks) : Chooser
         {
             checks.Cancel();
         }
+        else if (row.Tried is var (experiment, _))
+        {
+            experiments.Play(experiment);
+        }
         else
         {
-            checks.Play(check);
+            checks.Play(row.Check);
         }
     }
 
     protected override void Search()
     {
-        bool MatchesAllWords(CheckEntry check) => Text.Split(' ').All(word => Matches(check, word));
+        bool MatchesAllWords(Row row) => Text.Split(' ').All(word => Matches(row, word));
 
-        var matching = _all.Where(MatchesAllWords).ToList();
-        var exact = matching.FindAll(check => check.Id == Text.Trim());
-        var others = matching.Except(exact).ToList();
-        var applicable = others.Where(check => check.Obstacle is null);
-        var notApplicable = others.Where(check => check.Obstacle is not null);
-        _found = [.. exact, .. applicable, .. notApplicable];
+        _found = [.. _all.Where(MatchesAllWords).OrderBy(row => row.Check.Id != Text.Trim())];
     }
 
-    private bool Matches(CheckEntry check, string word) =>
-        $"{check.Id} {check.Description}".Contains(word, StringComparison.OrdinalIgnoreCase)
-        || (FindRun(check) is { } run && CheckText.WordOf(run.State) == word);
+    private static TextLine WriteState(TextLine line, CheckState? state)
+    {
+        line.PadTo(IdColumns);
+        if (state is { } known)
+        {
+            var verdict = $"{CheckText.SignOf(known)} {CheckText.WordOf(known)}";
+            line.Add(CheckText.ToneOf(known), verdict);
+        }
+
+        return line.PadTo(IdColumns + StateColumns);
+    }
+
+    /// <summary>The checks with a failed experiment come first, and then those with any. The checks
+    /// that do not apply come last.</summary>
+    private List<Row> ListRows(IReadOnlyList<CheckEntry> entries)
+    {
+        var tried = experiments.ListTried().ToLookup(one => one.Experiment.Failure.Check);
+        return
+        [
+            .. from check in entries
+               let own = tried[check.Id].OrderBy(one => one.State != CheckState.Fail).ToList()
+               let hasFailed = own is [{ State: CheckState.Fail }, ..]
+               orderby !hasFailed, own is [], check.Obstacle is not null
+               from row in own.Select(one => new Row(check, one)).Prepend(new(check))
+               select row,
+        ];
+    }
+
+    private bool Matches(Row row, string word)
+    {
+        var (text, state) = row.Tried is var (experiment, end)
+            ? ($"{TriedLabel} {experiment.Title}", end)
+            : (row.Check.Description, FindRun(row.Check)?.State);
+        return $"{row.Check.Id} {text}".Contains(word, StringComparison.OrdinalIgnoreCase)
+            || (state is { } known && CheckText.WordOf(known) == word);
+    }
 
     private CheckRun? FindRun(CheckEntry check) =>
-        checks.Playing is { } run && run.Entry.Id == check.Id ? run : checks.FindVerdict(check);
+        checks.Playing is { } run && run.Entry.Id == check.Id ? run : checks.FindVerdict(check.Id);
 
-    /// <summary>Selects a check, or the first row if the check is not listed.</summary>
-    private void SelectCheck(CheckEntry? wanted)
+    /// <summary>Selects a row, or the first one if it is not listed.</summary>
+    private void SelectRow(Row? wanted)
     {
-        var place = _found.FindIndex(row => row.Id == wanted?.Id);
+        var place = _found.FindIndex(row => wanted is not null && row.IsLike(wanted));
         Select(Math.Max(0, place));
+    }
+
+    /// <param name="Check">The check.</param>
+    /// <param name="Tried">An experiment with its failure; null for the check's own row.</param>
+    private sealed record Row(
+        CheckEntry Check, (Experiment Experiment, CheckState State)? Tried = null)
+    {
+        public bool IsLike(Row other) =>
+            Check.Id == other.Check.Id && Tried?.Experiment == other.Tried?.Experiment;
     }
 }

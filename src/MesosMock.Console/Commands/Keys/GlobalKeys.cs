@@ -46,7 +46,7 @@ internal static class GlobalKeys
             context => context.RunSuggestion()),
         ExpectationKeys.Create(),
         .. AnswerKeys.Create(() => app.Deck.IsZoomed ? null : AnswerKeys.FindNewest(app.Context)),
-        new(Trial, "X", "lists checks to play, with their verdicts", ChecksDialog.Open),
+        new(Trial, "X", "lists checks to play, and what was tried", ChecksDialog.Open),
         new("time", "T", "opens the time menu: next event, step, speed",
             context => context.Open(ChaosMenus.ForNoun("time", context))),
         new(HealKey.Name, "!", HealKey.Help, context => context.Heal.Press()),

@@ -49,7 +49,7 @@ internal static class MainKeys
         new(".", "replay on a fresh cluster", [SchedulerKeys.Replay]),
         new("E", "export a failure as a test", [GlobalKeys.Export]),
         new("Ctrl-R", "start a fresh cluster", [ResetKeys.Name]),
-        new("q", "quit", ["quit"]),
+        new("X", "list checks, and what was tried", [GlobalKeys.Trial]),
     ]);
 
     public static readonly KeyGroup Further = new("do more",
@@ -71,13 +71,14 @@ internal static class MainKeys
         new("V", "what is expected", [ExpectationKeys.Name]),
         new("r", "rescind an offer", ["rescind"],
             "no offer to rescind here; select one in {1} or {5}"),
-        new("Space", "mark the row", ["mark"], $"nothing to mark here; {InLists}"),
+        new("Space", "mark the row; on the board, try what is suggested",
+            ["mark", ExperimentSession.KeyName], $"nothing to mark here; {InLists}"),
         new("F", "active faults", [GlobalKeys.ActiveChanges]),
         new("A", "do as the hint says", [GlobalKeys.Suggested]),
         new("b", "set a breakpoint", ["break"]),
         new(",", "pause or go on", ["pause"]),
         new(";", "step", ["step"]),
-        new("X", "play a check", [GlobalKeys.Trial]),
+        new("q", "quit", ["quit"]),
     ]);
 
     public static readonly IReadOnlyList<KeyGroup> Groups = [Break, Inspect, Further];

@@ -234,6 +234,7 @@ internal sealed class BoardPane : Pane
         .. Keys.Create(),
         OutputPage.KeyFor(() => SelectedTask),
         _ratios.CreateFailureBinding(),
+        ExperimentSession.Binding,
         new("chaos", "x", "opens the menu of actions", OpenMenu),
         new("group-by", "s", "groups the agents by the next attribute, by state, or not at all",
             _ => GroupByNext()),

@@ -46,6 +46,10 @@ internal sealed record CheckStep(Step Step)
     /// the harm that leaves it unmet.</summary>
     public bool IsLastForJobs { get; init; }
 
+    /// <summary>The words in which the console suggests the step's action as an experiment; null if
+    /// it does not. The action must leave the cluster all its agents.</summary>
+    public string? Suggested { get; init; }
+
     public Predicate<FrameworkFacts> Fits { get; init; } = _ => true;
 
     public bool IsCrash => Step.Verb == Verb.Crash;

@@ -28,7 +28,7 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
     [
         "do", "wait", "need", "expect", "never", "let", "crash", "after", "when", "trigger",
         "following", "within", "late", "hold", "down", "optional", "otherwise", "id", "since",
-        "because", "damage", "only_for", "last_for_jobs",
+        "because", "damage", "only_for", "last_for_jobs", "suggested",
     ];
 
     /// <param name="otherKeys">The keys of the table that the caller reads.</param>
@@ -64,6 +64,7 @@ internal sealed class CheckStepReader(SectionReader table, Dictionary<string, st
             BecauseWithCount = hasCount is true ? because : null,
             Fits = table.TryRead("only_for", OnlyFor, out var fits) ? fits : _ => true,
             IsLastForJobs = table.Read("last_for_jobs", false, OptionTypes.Boolean),
+            Suggested = ReadText("suggested"),
             Estimate = awaitsSteady ? pause + FrameworkDesign.CalmTimeDefault : pause,
         };
     }

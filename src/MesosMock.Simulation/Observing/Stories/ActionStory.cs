@@ -60,6 +60,13 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// <summary>The story's title: what the user did.</summary>
     public string Title { get; init; } = Effect;
 
+    /// <summary>What kind of failure the action is; null for a story without an action.</summary>
+    public FailureKind? Failure { get; init; }
+
+    /// <summary>The apps of the tasks that the action has named, or of those on its agents.
+    /// </summary>
+    public IReadOnlyList<string> Apps { get; init; } = [];
+
     /// <summary>The repair that has ended the action; null for none.</summary>
     public StoryUndo? Repair { get; init; }
 

@@ -38,6 +38,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             StorySteps.Clip(result.Effect))
         {
             Title = StorySteps.Keep(result.Title),
+            Failure = FailureKind.Of(action),
+            Apps = [.. result.Facts.Tasks.Select(one => WorkLikeness.TitleOf(one.Name)).Distinct()],
             Moment = moment,
             Kind = FindKind(),
             NeedsMessageChange = Role == ActionRole.HeldMessage,

@@ -123,6 +123,7 @@ internal static class ConsoleSession
         Seed = seed,
         IsReadOnly = settings.IsReadOnly,
         Themes = ThemeNames.All,
+        ListFailures = () => LiveChecks.Failures,
         HasClassicKeys = settings.HasClassicKeys,
         Keys = settings.Keys.ToDictionary(
             pair => KeyNames.Find(pair.Key) ?? pair.Key,
