@@ -77,8 +77,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     /// </summary>
     private ToneText[] SuggestExperiment(Size room)
     {
-        var answerRows = AnswerKeys.FindNewest(Context) is null ? 0 : 1;
-        var hasRow = room.Height >= NewsRowsMin + answerRows;
+        var hasRow = room.Height >= NewsRowsMin;
         return hasRow && app.Pane == app.Deck.Board
             && Context.Experiments.Suggest(room.Width) is { } line
             ? [_fitter.Cut(line)]

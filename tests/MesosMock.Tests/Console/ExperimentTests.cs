@@ -149,24 +149,37 @@ public sealed class ExperimentTests
         string[] samples =
         [
             "end a task as KILLED", "fail one db task 3 times", "drop one job task 3 times",
-            "fail the master over, then drop a task", "fail a task, then disconnect the framework",
+            "partition a task's agent, then fail the master over",
+            "disconnect the framework, then drop a task",
+            "fail a task, then disconnect the framework",
         ];
         Assert.Equal(samples, played.Intersect(samples));
         Assert.Distinct(played);
     }
 
-    [Theory]
-    [InlineData(Leak.PlaceOfUnreachableJob, "partition one ", CheckState.Unclear)]
-    [InlineData(Leak.AgentOfDroppedTask, "drop one db task 3 times", CheckState.Fail)]
-    internal void Following_the_suggestions_finds_a_bug_that_needs_a_repeated_failure(
-        Leak leak, string last, CheckState verdict)
+    [Fact]
+    public void Following_the_suggestions_finds_a_bug_that_needs_a_repeated_failure()
     {
-        var console = Open(MixedFramework.Start(leak));
+        var console = Open(MixedFramework.Start(Leak.AgentOfDroppedTask));
 
         var played = Follow(console);
 
-        Assert.StartsWith(last, played[^1]);
-        Assert.Equal(verdict, console.Terminal.App.Context.Verdicts.Current[^1].State);
+        Assert.Equal("drop one db task 3 times", played[^1]);
+        Assert.Contains("✖ fail: 1 task still missing: db", console.Screen);
+    }
+
+    [Fact]
+    public void A_queue_that_has_stopped_gets_its_question_and_no_further_experiment()
+    {
+        var console = Open(MixedFramework.Start(Leak.PlaceOfUnreachableJob), 120, 35);
+
+        Assert.StartsWith("partition one ", Follow(console)[^1]);
+
+        Assert.Contains("unclear: no new job has begun", console.Screen);
+        Assert.DoesNotContain(NotTried, console.Screen);
+        Assert.Contains("answer the question first", console.Press("Space").Screen);
+        Assert.Contains("✖ fail: no new job", console.Press("N").Wait(1).Screen);
+        Assert.Contains("has not recovered; press Ctrl-R", console.Press("Space").Screen);
     }
 
     [Theory]
@@ -175,7 +188,7 @@ public sealed class ExperimentTests
     [InlineData(Bug.KeepsReplacedTasks, "partition a task's agent")]
     [InlineData(Bug.IgnoresDropped, "drop a task")]
     [InlineData(Bug.IgnoresKilled, "end a task as KILLED")]
-    [InlineData(Bug.NeverReconciles, "disconnect the framework, then lose a task")]
+    [InlineData(Bug.ReconcilesOnlyImplicitly, "disconnect the framework, then lose a task")]
     [InlineData(Bug.CancelsWaitingWorkAtDisconnect, "fail a task, then disconnect the framework")]
     public void Following_the_suggestions_finds_a_bug(Bug bug, string last)
     {

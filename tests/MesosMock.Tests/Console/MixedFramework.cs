@@ -25,7 +25,7 @@ internal sealed class MixedFramework(
     : FlawedClient(master, traits, store)
 {
     private const int JobsMax = 3;
-    private const double JobInterval = 4;
+    private const double JobInterval = 5;
 
     private readonly List<string> _waiting = ["web-0", "web-1", "web-2", "db-0", "db-1"];
     private readonly Dictionary<TaskId, (string Name, AgentId Agent)> _tasks = [];
@@ -77,8 +77,15 @@ internal sealed class MixedFramework(
 
         foreach (var offer in message.Offers?.Offers ?? [])
         {
-            var name = _waiting.Find(one => Fits(one, offer.AgentId));
-            Answer(offer, name is null ? null : Launch(name, offer));
+            if (_waiting.Find(one => Fits(one, offer.AgentId)) is { } name)
+            {
+                Answer(offer, Launch(name, offer));
+            }
+            else
+            {
+                var decline = new DeclineCall { OfferIds = [offer.Id] };
+                Send(CallType.Decline, call => call with { Decline = decline });
+            }
         }
 
         if (message.Update?.Status is { } status)

@@ -39,19 +39,30 @@ internal sealed record Experiment(CheckFailure Failure)
             from app in failure.HitsEachApp ? apps : new string?[] { null }
             select new Experiment(failure) { IsRepeated = true, App = app };
 
-        // A framework that is away must find out about a loss, which differs for each of them. One
-        // that is interrupted while it mends a loss must remember its work, whatever the loss was.
+        // A framework that is away must find out about a loss. One that is interrupted while it
+        // mends a loss must remember its work, whatever the loss was. Some losses need a master,
+        // so a failover always comes second.
         CheckFailure[] losses = [.. failures.Where(failure => failure.HitsEachApp)];
         CheckFailure[] interruptions = [.. failures.Where(failure => !failure.NeedsTask)];
         var whileAway =
             from loss in losses
             from interruption in interruptions
-            select new Experiment(interruption) { Second = loss };
+            select interruption.Kind.Action == ClusterActions.FailOverMaster.Info.Name
+                ? new Experiment(loss) { Second = interruption }
+                : new Experiment(interruption) { Second = loss };
         var whileMending =
             from loss in losses.Take(1)
             from interruption in interruptions
             select new Experiment(loss) { Second = interruption };
-        return [.. singles, .. repeated, .. whileAway, .. whileMending];
+        return [.. singles, .. repeated, .. whileAway.Union(whileMending)];
+    }
+
+    /// <summary>The verdict of a pair, from those of its stories.</summary>
+    public static CheckState Combine(CheckState first, CheckState second)
+    {
+        CheckState[] ranks =
+            [CheckState.Playing, CheckState.Fail, CheckState.Unclear, CheckState.Weak];
+        return ranks.FirstOrDefault(state => state == first || state == second, CheckState.Pass);
     }
 
     /// <summary>What one of its failures does.</summary>

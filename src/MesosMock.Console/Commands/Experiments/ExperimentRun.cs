@@ -100,8 +100,8 @@ internal sealed class ExperimentRun(Experiment experiment, TriedFramework framew
             return true;
         }
 
-        var story = view.Stories.LastOrDefault(one => one.Sequence == _stories[^1]);
-        var verdict = story is null ? CheckState.Playing : StoryText.StateOf(story);
+        var newest = _stories.TakeLast(experiment.IsRepeated ? 1 : Done);
+        var verdict = newest.Select(StateOf).Aggregate(Experiment.Combine);
         if (HasNextStep && verdict is CheckState.Pass or CheckState.Weak)
         {
             return true;
@@ -109,5 +109,10 @@ internal sealed class ExperimentRun(Experiment experiment, TriedFramework framew
 
         State = verdict;
         return false;
+
+        CheckState StateOf(long action) =>
+            view.Stories.LastOrDefault(one => one.Sequence == action) is { } story
+                ? StoryText.StateOf(story)
+                : CheckState.Playing;
     }
 }

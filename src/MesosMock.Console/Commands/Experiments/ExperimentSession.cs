@@ -240,6 +240,11 @@ internal sealed class ExperimentSession(ConsoleContext context)
             return "wait for the verdict first";
         }
 
+        if (AnswerKeys.FindNewest(context) is not null)
+        {
+            return "answer the question first";
+        }
+
         if (context.Checks.Framework is not { } framework
             || framework.ReregisteredAt < context.Sources.Demo?.PlantedAt)
         {
@@ -252,7 +257,8 @@ internal sealed class ExperimentSession(ConsoleContext context)
             return "the framework has just subscribed; wait until its tasks run";
         }
 
-        if (context.View?.Health.FirstOrDefault(one => one.Id == framework.Id) is { Problem: { } })
+        var health = context.View?.Health.FirstOrDefault(one => one.Id == framework.Id);
+        if (health is { Problem: not null })
         {
             var key = context.KeyOf(ResetKeys.Name, context.Everywhere);
             return $"the framework has not recovered; press {key} to start over";

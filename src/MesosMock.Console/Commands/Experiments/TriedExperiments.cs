@@ -95,10 +95,15 @@ internal sealed class TriedExperiments
             Trial[] trials = [.. cluster];
             foreach (var (place, trial) in trials.Index())
             {
-                var keys = trial.State == CheckState.Playing ? [] : FindKeys(trials, place);
-                foreach (var key in keys)
+                foreach (var key in FindKeys(trials, place))
                 {
-                    results[key] = trial.State;
+                    var state = key.Second is null
+                        ? trial.State
+                        : Experiment.Combine(trials[place - 1].State, trial.State);
+                    if (state != CheckState.Playing)
+                    {
+                        results[key] = state;
+                    }
                 }
             }
         }
