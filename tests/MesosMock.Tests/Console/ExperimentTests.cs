@@ -189,7 +189,7 @@ public sealed class ExperimentTests
     [InlineData(Bug.IgnoresDropped, "drop a task")]
     [InlineData(Bug.IgnoresKilled, "end a task as KILLED")]
     [InlineData(Bug.ReconcilesOnlyImplicitly, "disconnect the framework, then lose a task")]
-    [InlineData(Bug.CancelsWaitingWorkAtDisconnect, "fail a task, then disconnect the framework")]
+    [InlineData(Bug.CancelsWaitingWorkAtDisconnect, "fail a task, then fail the master over")]
     public void Following_the_suggestions_finds_a_bug(Bug bug, string last)
     {
         var console = Open(new(bug));

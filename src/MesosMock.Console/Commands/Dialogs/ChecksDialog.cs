@@ -225,9 +225,10 @@ internal sealed class ChecksDialog(CheckSession checks, ExperimentSession experi
 
     private bool Matches(Row row, string word)
     {
-        var (text, state) = row.Tried is var (experiment, end)
-            ? ($"{TriedLabel} {experiment.Title}", end)
-            : (row.Check.Description, FindRun(row.Check)?.State);
+        var text = row.Tried is var (experiment, _)
+            ? $"{TriedLabel} {experiment.Title}"
+            : row.Check.Description;
+        var state = row.Tried?.State ?? FindRun(row.Check)?.State;
         return $"{row.Check.Id} {text}".Contains(word, StringComparison.OrdinalIgnoreCase)
             || (state is { } known && CheckText.WordOf(known) == word);
     }

@@ -18,9 +18,12 @@ internal sealed record Experiment(CheckFailure Failure)
 
     public bool IsSingle => !IsRepeated && Second is null;
 
-    public IReadOnlyList<CheckFailure> Steps => Second is { } second
-        ? [Failure, second]
-        : [.. Enumerable.Repeat(Failure, IsRepeated ? Repetitions : 1)];
+    public IReadOnlyList<CheckFailure> Steps => this switch
+    {
+        { Second: { } second } => [Failure, second],
+        { IsRepeated: true } => [.. Enumerable.Repeat(Failure, Repetitions)],
+        _ => [Failure],
+    };
 
     public string Title => this switch
     {

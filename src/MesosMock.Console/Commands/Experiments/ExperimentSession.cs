@@ -273,10 +273,10 @@ internal sealed class ExperimentSession(ConsoleContext context)
     private ToneText DescribeProgress(ExperimentRun run, int width)
     {
         var experiment = run.Experiment;
-        var (label, text) = run.AwaitsTask
-            ? ("Waiting for a task", experiment.Title)
-            : ($"Trying {Math.Max(1, run.Done)} of {Experiment.Repetitions}",
-                experiment.TitleOf(experiment.Failure));
+        var label = run.AwaitsTask
+            ? "Waiting for a task"
+            : $"Trying {Math.Max(1, run.Done)} of {Experiment.Repetitions}";
+        var text = run.AwaitsTask ? experiment.Title : experiment.TitleOf(experiment.Failure);
         var whole = LineOf(label, text, run.HasNextStep ? "to stop" : null);
         return whole.Columns <= width ? whole : LineOf(label, text, effect: null);
     }
