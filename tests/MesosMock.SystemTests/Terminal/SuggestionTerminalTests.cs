@@ -11,27 +11,35 @@ public sealed class SuggestionTerminalTests
         FindAsync("2", "fail a task", "1 task still missing"),
         FindAsync("3", "disconnect the framework", "demo launched the same work twice"),
         FindAsync("4", "fail a task", "calls a second"),
-        FindAsync("5", "disconnect the framework", "framework id"));
+        FindAsync("5", "disconnect the framework", "demo came back with"));
 
     private static async Task FindAsync(string bug, string experiment, string reason)
     {
         await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
         await screen.EnterAsync($"cd {screen.Folder}; {MockProgram.Path} demo --port 0");
-        await screen.WaitForAsync("8/8 services");
+        await screen.WaitForAsync("5/5 services");
         await screen.PressAsync("P", bug);
         await screen.WaitForAsync("to trigger the bug");
 
         // Before the first verdict, the key only asks for the line.
         await screen.PressAsync("Space");
         var played = "none";
-        while (played != experiment)
+        while (await AwaitSuggestionAsync(screen, played) is { } next)
         {
-            var line = await screen.WaitForMatchAsync(
-                $@"Not tried yet: (?!{played}\.)(.*)\. Press Space");
-            played = line.Groups[1].Value;
+            played = next;
             await screen.PressAsync("Space");
         }
 
+        Assert.Equal(experiment, played);
         await screen.WaitForMatchAsync($"✖ fail: .*{reason}");
+    }
+
+    /// <returns>The experiment that follows the one just played; null after a failed verdict.
+    /// </returns>
+    private static async Task<string?> AwaitSuggestionAsync(TmuxScreen screen, string played)
+    {
+        var line = await screen.WaitForMatchAsync(
+            $@"✖ fail: |Not tried yet: (?!{played}\.)(.*)\. Press Space");
+        return line.Groups[1] is { Success: true, Value: var next } ? next : null;
     }
 }

@@ -1,3 +1,5 @@
+using MesosMock.Simulation.Judging;
+
 namespace MesosMock.Console.Commands;
 
 /// <summary>Something to try on a framework: one failure, the same one several times, or a pair.
@@ -59,6 +61,13 @@ internal sealed record Experiment(CheckFailure Failure)
             select new Experiment(loss) { Second = interruption };
         return [.. singles, .. repeated, .. whileAway.Union(whileMending)];
     }
+
+    /// <summary>A story is weak from its first warning on, but may still fail, and the next failure
+    /// would hide that.</summary>
+    public static CheckState StateOf(ActionStory story) =>
+        story is { ShownVerdict: Verdict.Weak, EndedAt: null, VerdictSoFar: null }
+            ? CheckState.Playing
+            : StoryText.StateOf(story);
 
     /// <summary>The verdict of a pair, from those of its stories.</summary>
     public static CheckState Combine(CheckState first, CheckState second)

@@ -112,7 +112,7 @@ internal sealed class ExperimentRun(Experiment experiment, TriedFramework framew
 
         CheckState StateOf(long action) =>
             view.Stories.LastOrDefault(one => one.Sequence == action) is { } story
-                ? StoryText.StateOf(story)
+                ? Experiment.StateOf(story)
                 : CheckState.Playing;
     }
 }

@@ -233,9 +233,11 @@ internal sealed class ExperimentSession(ConsoleContext context)
     /// <returns>Null if an experiment may begin.</returns>
     private string? FindObstacle()
     {
-        var isPending = context.Verdicts.Current.LastOrDefault(IsOfAction) is
-        { State: CheckState.Playing or CheckState.Learning };
-        if (isPending || IsPlaying)
+        var newest = context.Verdicts.Current.LastOrDefault(IsOfAction);
+        var state = newest is { Run: null, Story: { } story }
+            ? Experiment.StateOf(story)
+            : newest?.State;
+        if (state is CheckState.Playing or CheckState.Learning || IsPlaying)
         {
             return "wait for the verdict first";
         }

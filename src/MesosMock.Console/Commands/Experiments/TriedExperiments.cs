@@ -39,7 +39,7 @@ internal sealed class TriedExperiments
 
             var isNew = !_trials.TryGetValue(story.Id, out var known);
             known ??= new(kind, story.Apps, view.StartedAt, bug) { BeganEarly = wasPending };
-            var state = StoryText.StateOf(story);
+            var state = Experiment.StateOf(story);
             wasPending = isNew ? state == CheckState.Playing : wasPending;
             if (isNew || known.State != state || known.Hit.Count != story.Frameworks.Count)
             {
