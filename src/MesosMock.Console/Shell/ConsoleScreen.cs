@@ -25,6 +25,7 @@ internal sealed class ConsoleScreen : IDisposable
     private readonly ConsoleApp _app;
     private readonly List<(DialogView View, SessionToken? Session)> _dialogs = [];
     private readonly TerminalOutput _output;
+    private readonly Action? _readInput;
     private SessionToken? _session;
     private Look _look;
     private Size _size;
@@ -56,10 +57,12 @@ internal sealed class ConsoleScreen : IDisposable
         gui.Keyboard.KeyDown += OnKey;
         gui.Mouse.MouseEvent += OnMouse;
         gui.Paste += OnPaste;
+        gui.Iteration += OnTurn;
         Window.DrawComplete += OnDrawn;
         if (gui.Driver is { } driver)
         {
-            EscapeSequences.Register(driver.GetInputProcessor());
+            _readInput =
+                EscapeSequences.Register(driver.GetInputProcessor(), app.Context.Sources.Time);
             driver.ClearedContents += OnCleared;
         }
 
@@ -76,6 +79,9 @@ internal sealed class ConsoleScreen : IDisposable
 
     /// <summary>Makes the main window the UI library's top window.</summary>
     public void Open() => _session = _gui.Begin(Window);
+
+    /// <summary>Hands the UI library the keys and whole sequences that have arrived.</summary>
+    public void ReadInput() => _readInput?.Invoke();
 
     public void UseLook(Look look)
     {
@@ -115,6 +121,7 @@ internal sealed class ConsoleScreen : IDisposable
         _gui.Keyboard.KeyDown -= OnKey;
         _gui.Mouse.MouseEvent -= OnMouse;
         _gui.Paste -= OnPaste;
+        _gui.Iteration -= OnTurn;
         _gui.Driver?.ClearedContents -= OnCleared;
 
         // The dialogs end first. A window that ends below another stays on the UI library's stack,
@@ -127,6 +134,8 @@ internal sealed class ConsoleScreen : IDisposable
 
         Window.Dispose();
     }
+
+    private void OnTurn(object? sender, EventArgs<IApplication?> turn) => ReadInput();
 
     private void OnCleared(object? sender, EventArgs arguments)
     {

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Terminal.Gui.Drivers;
 using Terminal.Gui.Input;
@@ -5,22 +6,69 @@ using Terminal.Gui.Input;
 namespace MesosMock.Console.Shell;
 
 /// <summary>Takes the input from the library that it would lose or misread: a key right after Esc,
-/// and the sequences of <see cref="KeySequences"/>.</summary>
+/// a sequence in pieces, and the sequences of <see cref="KeySequences"/>.</summary>
 internal static class EscapeSequences
 {
     // After Esc, these characters start a terminal response, not a key.
     private const string Beginnings = "[]NOPX^_\\";
 
     // The screen of a fresh cluster has the input of the one before.
-    private static readonly ConditionalWeakTable<IInputProcessor, object> Registered = [];
+    private static readonly ConditionalWeakTable<IInputProcessor, Action> Registered = [];
 
-    public static void Register(IInputProcessor input)
-    {
-        if (!Registered.TryAdd(input, input))
+    /// <returns>Hands the library what has arrived. Call it in each turn of the loop.</returns>
+    public static Action Register(IInputProcessor input, TimeProvider time) =>
+        Registered.GetOrAdd(input, _ =>
         {
-            return;
-        }
+            ReadKeys(input);
+            return JoinPieces(input, time);
+        });
 
+    private static Action JoinPieces(IInputProcessor input, TimeProvider time) => input switch
+    {
+        InputProcessorImpl<char> ansi => Divert(ansi, one => [one], one => one, one => one, time),
+        InputProcessorImpl<ConsoleKeyInfo> net =>
+            Divert(net, SplitAlt, key => key.KeyChar, KeyInfoOf, time),
+
+        // The console of Windows reports keys and clicks as whole records.
+        _ => () => { },
+    };
+
+    /// <summary>Puts a joiner between the queue that the driver fills and the parser.</summary>
+    private static Action Divert<T>(
+        InputProcessorImpl<T> input,
+        Func<T, T[]> split,
+        Func<T, char> characterOf,
+        Func<char, T> recordOf,
+        TimeProvider time)
+        where T : struct
+    {
+        var arrived = input.InputQueue;
+        Queues<T>.Of(input) = new();
+        var joiner = new SequenceJoiner<T>(input.InputQueue, characterOf, recordOf, time);
+        return () =>
+        {
+            List<T> piece = [];
+            while (arrived.TryDequeue(out var record))
+            {
+                piece.AddRange(split(record));
+            }
+
+            joiner.Take(piece);
+        };
+    }
+
+    /// <summary>.NET takes the first two characters of a sequence for a key with Alt, if they come
+    /// alone.</summary>
+    private static ConsoleKeyInfo[] SplitAlt(ConsoleKeyInfo key) =>
+        key.KeyChar is '[' or 'O' or ']' && key.Modifiers.HasFlag(ConsoleModifiers.Alt)
+            ? [KeyInfoOf('\e'), KeyInfoOf(key.KeyChar)]
+            : [key];
+
+    private static ConsoleKeyInfo KeyInfoOf(char character) =>
+        new(character, ConsoleKey.None, shift: false, alt: false, control: false);
+
+    private static void ReadKeys(IInputProcessor input)
+    {
         input.AnsiSequenceSwallowed += (_, text) => RestoreKeys(input, text);
         ReadMouse(input);
 
@@ -93,5 +141,13 @@ internal static class EscapeSequences
         {
             input.RaiseKeyDownEvent(key);
         }
+    }
+
+    // In Terminal.Gui 2.5.0, an application can supply neither a queue nor a parser.
+    private static class Queues<T>
+        where T : struct
+    {
+        [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "<InputQueue>k__BackingField")]
+        public static extern ref ConcurrentQueue<T> Of(InputProcessorImpl<T> input);
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
@@ -24,6 +25,8 @@ internal sealed class HeadlessConsole : IDisposable
 
     private readonly IApplication _gui;
     private readonly ConsoleScreen _screen;
+    private readonly VirtualTimeProvider _libraryTime = new();
+    private readonly ConcurrentQueue<char> _arrived;
     private (int Width, int Height) _size;
 
     public HeadlessConsole(
@@ -34,10 +37,11 @@ internal sealed class HeadlessConsole : IDisposable
         ITerminalKeeper? terminal = null)
     {
         App = new ConsoleApp(PaneTable.Create, Time);
-        _gui = Application.Create(new VirtualTimeProvider()).Init(DriverRegistry.Names.ANSI);
+        _gui = Application.Create(_libraryTime).Init(DriverRegistry.Names.ANSI);
+        _arrived = ((AnsiInputProcessor)_gui.Driver!.GetInputProcessor()).InputQueue;
 
         // Open draws a frame that no test reads, which takes little time on a small screen.
-        _gui.Driver!.SetScreenSize(1, 1);
+        _gui.Driver.SetScreenSize(1, 1);
         var look = theme is null
             ? new Look(Theme.Plain, ColorDepth.Mono, isAscii)
             : new Look(theme, ColorDepth.TrueColor, isAscii);
@@ -78,14 +82,23 @@ internal sealed class HeadlessConsole : IDisposable
     }
 
     /// <summary>Gives the library what a terminal sends.</summary>
+    /// <param name="bytes">What arrives in one piece.</param>
+    /// <param name="pause">The seconds after it in which nothing arrives.</param>
     /// <returns>The names of the keys that the library has raised.</returns>
-    public List<string?> Receive(string bytes)
+    public List<string?> Receive(string bytes, double pause = 0)
     {
         List<string?> names = [];
-        var input = (AnsiInputProcessor)_gui.Driver!.GetInputProcessor();
+        var input = _gui.Driver!.GetInputProcessor();
         input.KeyDown += Note;
-        bytes.ToList().ForEach(input.InputQueue.Enqueue);
-        input.ProcessQueue();
+        bytes.ToList().ForEach(_arrived.Enqueue);
+        foreach (var seconds in new[] { 0, pause / 2, pause / 2 })
+        {
+            Time.Advance(TimeSpan.FromSeconds(seconds));
+            _libraryTime.Advance(TimeSpan.FromSeconds(seconds));
+            _screen.ReadInput();
+            input.ProcessQueue();
+        }
+
         input.KeyDown -= Note;
         Settle();
         return names;
