@@ -21,6 +21,15 @@ internal sealed class MessageDigest(ConsoleSources sources)
     private long _lastSequence;
     private long? _changedAt;
 
+    /// <summary>A line for each of the last messages of frameworks, the newest last.</summary>
+    public static IEnumerable<ToneText> WriteEach(
+        IEnumerable<TrafficRecord> records, ClusterView view, int count)
+    {
+        var labels = new ViewLabels(view);
+        var rows = records.OrderBy(record => record.Time).Select(record => FindRow(record, view));
+        return rows.OfType<TrafficRow>().TakeLast(count).Select(row => Write([row], labels));
+    }
+
     /// <returns>The lines, the newest last.</returns>
     public IReadOnlyList<ToneText> Read(ClusterView view)
     {

@@ -51,6 +51,7 @@ internal abstract class DialogView : Dialog
         Form form => new FormView(form, look),
         Draft draft => new DraftView(draft, look),
         Chooser chooser => new ChooserView(chooser, app, look),
+        HeldMessagePage held => new HeldMessageScreen(held, app.Context, look),
         Page page => new PageView(page, app.Context, look),
         _ => throw new ArgumentException($"{dialog.GetType()} has no view", nameof(dialog)),
     };
@@ -417,7 +418,7 @@ internal sealed class ChooserView : DialogView
     }
 }
 
-internal sealed class PageView : DialogView
+internal class PageView : DialogView
 {
     private readonly Page _page;
     private readonly ConsoleContext _context;
@@ -452,6 +453,8 @@ internal sealed class PageView : DialogView
             AddHeadingAndFooting(look);
         }
     }
+
+    protected View Lines => _list;
 
     protected override int WidthWanted => int.MaxValue;
 

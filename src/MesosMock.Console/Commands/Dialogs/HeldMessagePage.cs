@@ -1,7 +1,7 @@
 namespace MesosMock.Console.Commands;
 
-/// <summary>Shows the event or call that is held at a breakpoint. The dialog advances to the next
-/// one automatically.</summary>
+/// <summary>Shows the event or call that is held at a breakpoint, and what led to it. The dialog
+/// advances to the next one automatically.</summary>
 internal sealed class HeldMessagePage(ConsoleContext console) : Page
 {
     // These keyboard keys can end a breakpoint, so they also work in the dialog of a held event or
@@ -27,6 +27,8 @@ internal sealed class HeldMessagePage(ConsoleContext console) : Page
             return others > 0 ? $"{title} · {others:N0} more" : title;
         }
     }
+
+    public BreakContext Context { get; } = new(console);
 
     public override int Count => _tree?.Count ?? 1;
 
