@@ -66,6 +66,7 @@ internal sealed class LanePicture(
     {
         BarKind.Running => '━',
         BarKind.Changing => '▒',
+        BarKind.Deactivated => '╌',
         BarKind.Away => ThemeMarks.Unreachable[0],
         BarKind.Missing => '·',
         _ => '2',
@@ -74,7 +75,7 @@ internal sealed class LanePicture(
     private static Tone ToneOf(BarKind kind) => kind switch
     {
         BarKind.Running => Tone.Running,
-        BarKind.Changing => Tone.Changing,
+        BarKind.Changing or BarKind.Deactivated => Tone.Changing,
         BarKind.Away => Tone.Unreachable,
         _ => Tone.Failed,
     };

@@ -6,7 +6,10 @@ namespace MesosMock.Console.Shell;
 /// below, since half of its width would cut the values of the JSON.</summary>
 internal sealed class HeldMessageScreen : PageView
 {
-    private const int SideBySideWidthMin = 110;
+    private const int SideBySideWidthMin = 120;
+
+    // The agent id of an update fits, whose end is all that tells agents apart.
+    private const int MessageWidthMin = 66;
 
     private readonly HeldMessagePage _page;
     private readonly LineView _context;
@@ -16,11 +19,11 @@ internal sealed class HeldMessageScreen : PageView
         : base(page, context, look)
     {
         _page = page;
-        Lines.Width = Dim.Func(_ => IsSideBySide ? Viewport.Width / 2 : Viewport.Width);
+        Lines.Width = Dim.Func(_ => IsSideBySide ? MessageWidth : Viewport.Width);
         Lines.Height = Dim.Func(_ => IsSideBySide ? RowsAboveKeys : RowsAboveKeys / 2);
         _context = new LineView(look, WriteLine)
         {
-            X = Pos.Func(_ => IsSideBySide ? (Viewport.Width / 2) + 1 : 1),
+            X = Pos.Func(_ => IsSideBySide ? MessageWidth + 1 : 1),
             Y = Pos.Func(_ => IsSideBySide ? 0 : RowsAboveKeys / 2),
             Width = Dim.Fill(1),
             Height = Dim.Fill(1),
@@ -29,6 +32,8 @@ internal sealed class HeldMessageScreen : PageView
     }
 
     private bool IsSideBySide => Frame.Width >= SideBySideWidthMin;
+
+    private int MessageWidth => Math.Max(MessageWidthMin, Viewport.Width / 2);
 
     private int RowsAboveKeys => Math.Max(0, Viewport.Height - 1);
 

@@ -11,7 +11,23 @@ namespace MesosMock.Server.Control;
 /// <param name="Match">Text in the agents and tasks that are listed; empty for all.</param>
 /// <param name="After">The last entry of the journal that the page knows.</param>
 /// <param name="Story">The story whose time the picture is to show; 0 for the present.</param>
-internal sealed record OverviewQuery(string Match, long After, long Story);
+internal sealed record OverviewQuery(string Match, long After, long Story)
+{
+    /// <summary>How many of the newest stories are wanted.</summary>
+    public int Stories { get; init; }
+
+    /// <summary>The ids of what the page has selected; null for nothing of that kind.</summary>
+    public string? Task { get; init; }
+
+    /// <summary>The id of the framework of <see cref="Task"/>.</summary>
+    public string? TaskFramework { get; init; }
+
+    /// <inheritdoc cref="Task"/>
+    public string? Agent { get; init; }
+
+    /// <inheritdoc cref="Task"/>
+    public string? Framework { get; init; }
+}
 
 /// <summary>
 /// Writes all that the web page shows: counts of everything, and short lists. Its size does not
@@ -25,7 +41,7 @@ internal sealed class OverviewWriter(
     private const int RowsMax = 50;
     private const int WaitsMax = 5;
     private const int FindingsMax = 5;
-    private const int StoriesMax = 4;
+    private const int StoriesMin = 4;
     private const int EventsMax = 50;
     private const int CharactersMax = 300;
 
@@ -68,13 +84,17 @@ internal sealed class OverviewWriter(
             HealthJson.Member, Health, one => HealthJson.Write(one, view, json));
         WriteAgents();
         WriteTasks();
+        WriteEndedSelection();
+        WriteRatios();
+        WriteHeal();
         WriteList("frameworks", view.Frameworks.Take(RowsMax), view.Frameworks.Count, Write);
         WriteList("active", view.ActiveChanges.Take(RowsMax), view.ActiveChanges.Count, Write);
         var findings = view.Lint.Findings;
         WriteList("findings", findings.Take(FindingsMax), findings.Count, Write);
         WriteList(
             "stories",
-            view.StoriesByLastAction.TakeLast(StoriesMax).Reverse(),
+            view.StoriesByLastAction.TakeLast(Math.Clamp(query.Stories, StoriesMin, RowsMax))
+                .Reverse(),
             view.StoriesByLastAction.Count,
             Write);
         WriteTimeline(timeline);
@@ -86,6 +106,16 @@ internal sealed class OverviewWriter(
 
     private static bool IsRemoved(AgentView agent) =>
         agent.Status == AgentStatus.Gone || agent.HasLeft;
+
+    private static string StateOf(AgentView agent) => agent switch
+    {
+        { IsConnected: false } => JournalJson.NameOf(agent.Status),
+        { IsPartitioned: true } => "partitioned",
+        { Drain: not null } => "draining",
+        { IsDeactivated: true } => "deactivated",
+        { IsWithheld: true } => "withheld",
+        _ => "registered",
+    };
 
     /// <summary>Leaves out the routine entries of a healthy cluster, which would hide the
     /// rest.</summary>
@@ -178,9 +208,7 @@ internal sealed class OverviewWriter(
     /// ended ones.</summary>
     private void WriteTasks()
     {
-        var tasks = view.Frameworks.SelectMany(framework => framework.UnreachableTasks)
-            .Concat(view.Frameworks.SelectMany(framework => framework.Tasks))
-            .Concat(view.UnknownTasks)
+        var tasks = FindListedTasks()
             .Concat(view.Frameworks.SelectMany(framework => framework.CompletedTasks.Reverse()))
             .Where(Matches);
         var shown = new List<TaskView>(RowsMax);
@@ -201,6 +229,49 @@ internal sealed class OverviewWriter(
             json.WriteString("framework"u8, Clip(view.FindFrameworkName(task.FrameworkId) ?? ""));
             json.WriteBoolean("unknown"u8, view.IsUnknown(task));
             json.WriteString("launched"u8, JournalJson.TimeOf(task.LaunchedAt));
+        });
+    }
+
+    private IEnumerable<TaskView> FindListedTasks() => view.Frameworks
+        .SelectMany(framework => framework.UnreachableTasks)
+        .Concat(view.Frameworks.SelectMany(framework => framework.Tasks))
+        .Concat(view.UnknownTasks);
+
+    /// <summary>The page cannot tell this from its lists, which are short and filtered.</summary>
+    private void WriteEndedSelection()
+    {
+        bool IsSelected(TaskView task) =>
+            task.Id.Value == query.Task && task.FrameworkId.Value == query.TaskFramework;
+
+        var hasTaskEnded = query.Task is not null
+            && !FindListedTasks().Any(task => IsSelected(task) && !task.State.IsTerminal());
+        var isAgentGone = query.Agent is { } agent
+            && (view.FindAgent(new(agent)) is not { } found || IsRemoved(found));
+        json.WriteStartObject("ended"u8);
+        json.WriteBoolean("task"u8, hasTaskEnded);
+        json.WriteBoolean("agent"u8, isAgentGone);
+        json.WriteBoolean(
+            "framework"u8, view.CompletedFrameworks.Any(one => one.Id.Value == query.Framework));
+        json.WriteEndObject();
+    }
+
+    /// <summary>What undoes all failures beside <c>heal</c>, and what is left after both.</summary>
+    private void WriteHeal()
+    {
+        var lines = view.ActiveChanges.Select(change => change.LineBesideHeal);
+        var left = view.ActiveChanges.Select(change => change.ConfiguredText);
+        json.WriteStrings("lines_beside_heal", lines.OfType<string>().Distinct());
+        json.WriteStrings("configured_ratios", left.OfType<string>().Distinct());
+    }
+
+    private void WriteRatios()
+    {
+        var ratios = view.RatioValues.Where(pair => pair.Value is RatioValue.Share);
+        json.WriteObjects("ratios", ratios, ratio =>
+        {
+            json.WriteString("name"u8, ratio.Key);
+            json.WriteString("label"u8, SettingText.LabelOf(ratio.Key));
+            json.WriteNumber("value"u8, ((RatioValue.Share)ratio.Value).Value);
         });
     }
 
@@ -247,7 +318,16 @@ internal sealed class OverviewWriter(
 
     private Func<string, bool> MatchesTaskId => field ??= ShortNames.CreateSearch(query.Match);
 
-    private bool Matches(AgentView agent) => MatchesText(agent.Hostname) || MatchesId(agent.Id);
+    private bool Matches(AgentView agent) =>
+        MatchesText(agent.Hostname)
+        || MatchesId(agent.Id)
+        || MatchesText(AgentConditions.WordOf(StateOf(agent)))
+        || MatchesText(AgentConditions.WordOf(agent.Condition))
+        || agent.Info.Attributes.SelectMany(SelectorMatcher.ValuesOf).Any(MatchesText)
+        || TasksOf(agent).Any(Matches);
+
+    private IEnumerable<TaskView> TasksOf(AgentView agent) =>
+        view.FindUnreachableTasks(agent.Id).Concat(agent.Tasks).Concat(agent.UnknownTasks);
 
     private bool Matches(TaskView task) =>
         MatchesTaskId(task.Id.Value)
@@ -281,15 +361,7 @@ internal sealed class OverviewWriter(
     {
         json.WriteString("id"u8, agent.Id.Value);
         json.WriteString("hostname"u8, Clip(agent.Hostname));
-        var state = agent switch
-        {
-            { IsConnected: false } => JournalJson.NameOf(agent.Status),
-            { IsPartitioned: true } => "partitioned",
-            { Drain: not null } => "draining",
-            { IsDeactivated: true } => "deactivated",
-            { IsWithheld: true } => "withheld",
-            _ => "registered",
-        };
+        var state = StateOf(agent);
         json.WriteString("state"u8, state);
 
         // A new master lists a dead agent like one that is about to reregister.
@@ -300,7 +372,7 @@ internal sealed class OverviewWriter(
         json.WriteNumber("cpus"u8, agent.Total.Cpus);
         json.WriteNumber("used_cpus"u8, agent.Used.Cpus);
         var unreachable = view.FindUnreachableTasks(agent.Id);
-        var shown = unreachable.Concat(agent.Tasks).Concat(agent.UnknownTasks).Take(CellsMax);
+        var shown = TasksOf(agent).Take(CellsMax);
         var total = unreachable.Count + agent.Tasks.Count + agent.UnknownTaskCount;
         WriteList("tasks", shown, total, task =>
         {
@@ -316,6 +388,7 @@ internal sealed class OverviewWriter(
         json.WriteString("label"u8, Clip(task.Label.Text));
         json.WriteString("framework_id"u8, task.FrameworkId.Value);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
+        json.WriteBoolean("ended"u8, task.State.IsTerminal());
         json.WriteBoolean("twice"u8, Copies.Contains((task.FrameworkId, task.Id)));
         json.WriteBoolean("unconfirmed"u8, UnconfirmedTasks.Has(task, view));
     }

@@ -39,10 +39,12 @@ internal sealed class StateHandlers(EndpointServices services)
         var limit = int.MaxValue;
         var after = 0L;
         var story = 0L;
+        var stories = 0;
         var problem = ReadNumber(query, "offset", ref offset)
             ?? ReadNumber(query, "limit", ref limit)
             ?? ReadNumber(query, "after", ref after)
-            ?? ReadNumber(query, "story", ref story);
+            ?? ReadNumber(query, "story", ref story)
+            ?? ReadNumber(query, "stories", ref stories);
         if (problem is not null)
         {
             return ControlAnswer.BadRequest(problem);
@@ -50,6 +52,13 @@ internal sealed class StateHandlers(EndpointServices services)
 
         var overview = parts.Contains(Overview)
             ? new OverviewQuery(query["match"] ?? "", after, story)
+            {
+                Stories = stories,
+                Task = query["task"],
+                TaskFramework = query["task_framework"],
+                Agent = query["agent"],
+                Framework = query["framework"],
+            }
             : null;
         string[] orderedParts = [.. Parts.Intersect(parts)];
         return await ShowAsync(context, orderedParts, offset, limit, overview);

@@ -2,13 +2,18 @@
 
 const RESULT_MS = 15_000;
 const RESET = "cluster reset";
+const HEAL = "heal";
 
 // A button is its label, its line and its look. @ stands for the target.
 const GROUPS = [
   {
     title: "Task", kind: "task", random: "task:state=RUNNING --mode one",
     none: "No task is running. Wait until one runs, or select one.",
-    buttons: [["Fail task", "tasks force @ TASK_FAILED"], ["Kill task", "tasks kill @"]],
+    buttons: [
+      ["Fail task", "tasks force @ TASK_FAILED"],
+      ["Drop task", "tasks force @ TASK_DROPPED"],
+      ["Kill task", "tasks kill @"],
+    ],
   },
   {
     title: "Agent", kind: "agent", random: "agent:state=registered --mode one",
@@ -42,7 +47,7 @@ const GROUPS = [
       ["Master failover", "master failover"],
       ["Pause time", "time pause", "toggle"],
       ["Undo", "undo"],
-      ["Undo all failures", "heal", "undo"],
+      ["Undo all failures", HEAL, "undo"],
       ["Reset cluster", RESET, "final"],
     ],
   },
@@ -66,19 +71,45 @@ function selectorOf(kind, item) {
   return `${kind}(id=${quote(item.id)}${owner})`;
 }
 
-function press({ kind, random, none }, line) {
+function press({ kind, random, none }, line, from) {
   const item = chosen[kind];
 
   // A random agent is usually healthy, so this heals all agents.
   const defaultTarget = line.startsWith("agents heal") ? "all" : random;
   const target = item ? selectorOf(kind, item) : defaultTarget;
-
-  // Selectors cannot escape these characters.
-  const warning = item && /[*?]/.test(target) ? "The id has * or ?, so others may match, too." : "";
-  const noTargetText = target === random ? none : undefined;
+  const warning = item ? warningOf(target) : "";
+  const noTargetText = item ? `The selected ${kind} is no longer there.` : none;
 
   // With a function as the replacement, a $ in the target has no special meaning.
-  return act(line.replace("@", () => target), { warning, noTargetText });
+  return act(line.replace("@", () => target), { warning, noTargetText, from });
+}
+
+/** Selectors cannot escape these characters. */
+function warningOf(selector) {
+  return /[*?]/.test(selector) ? "The id has * or ?, so others may match, too." : "";
+}
+
+function findAction(line) {
+  const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
+  return catalogue.find(entry => words.startsWith(`${entry.name} `));
+}
+
+/** Runs a typed line, in which the word `selected` stands for the selection. */
+function runTyped(line, from) {
+  const { targets: kind, parameters = [] } = findAction(line) ?? {};
+  const words = [...line.matchAll(/(?:"[^"]*"|'[^']*'|\S)+/g)];
+  const takesText = word => parameters.some(one => one.type === "text" && word === `--${one.name}`);
+  const found = words.find(([word], at) => word === "selected" && !takesText(words[at - 1]?.[0]));
+  const request = { isTyped: true, from };
+  if (!found || !(kind in chosen)) return act(line, request);
+  if (!chosen[kind]) {
+    showResult("warn", line, request, `No ${kind} is selected. Click one first.`);
+    return false;
+  }
+
+  const target = selectorOf(kind, chosen[kind]);
+  const filled = line.slice(0, found.index) + target + line.slice(found.index + found[0].length);
+  return act(filled, { ...request, warning: warningOf(target) });
 }
 
 function buildGroup(group) {
@@ -90,11 +121,14 @@ function buildGroup(group) {
   for (const [label, line, look = ""] of group.buttons) {
     const button = element("button", `act ${look}`, label);
     button.setAttribute("aria-describedby", "chaos-hint");
-    button.onclick = () => press(group, line);
+    button.onclick = () => press(group, line, node);
     node.append(button);
     if (line === "time pause") groupUpdates.push(() => showPause(button));
   }
 
+  const slot = element("div", "slot");
+  slot.setAttribute("role", "status");
+  node.append(slot);
   if (group.kind) {
     node.firstChild.append(clear);
     clear.setAttribute("aria-label", `Clear the selected ${group.kind}`);
@@ -116,7 +150,7 @@ function buildGroup(group) {
 function showPause(button) {
   const { paused } = latest.clock;
   setText(button, paused ? "Resume time" : "Pause time");
-  button.onclick = () => act(paused ? "time resume" : "time pause");
+  button.onclick = () => act(paused ? "time resume" : "time pause", { from: button.parentNode });
 }
 
 function showChaos() {
@@ -142,14 +176,15 @@ async function loadCatalogue() {
  * Runs a line, one at a time, and shows its result. Resolves to whether it was run.
  * `noTargetText` replaces the mock's message if the line's selector matches nothing.
  * Only a line that `isTyped` is shown, and runs exactly as it is.
+ * `from` is the group or form that has asked, and shows the result.
  */
-async function act(line, request = {}) {
+async function act(line, request) {
   if (whyOff() || isActing) return false;
   isActing = true;
   try {
     if (!await mayRun(line, request)) return false;
-    const route = `actions${queryOf(request)}`;
-    const { status, body, error, isLost } = await call(route, { action: line });
+    const isForAll = line === HEAL && !request.isTyped;
+    const { status, body, error, isLost } = await (isForAll ? undoAll() : send(line, request));
     if (body) {
       const rule = request.isTyped && body.fault ? ` (fault ${body.fault})` : "";
       showResult("good", line, request, `Done: ${body.effect}${rule}`);
@@ -166,6 +201,27 @@ async function act(line, request = {}) {
   }
 }
 
+function send(line, request = {}) {
+  return call(`actions${queryOf(request)}`, { action: line });
+}
+
+/** `heal` alone would leave drains and lasting ratios. It comes last, since a ratio may cause a
+ * failure until it is ended. Resolves as `call` does. */
+async function undoAll() {
+  // The last overview may be a second old.
+  const state = await call("state?only=overview");
+  if (!state.body) return state;
+
+  const { lines_beside_heal: lines, configured_ratios: left } = state.body.overview;
+  const answers = [];
+  for (const line of [...lines, HEAL]) answers.push(await send(line));
+  const failed = answers.find(answer => !answer.body);
+  if (failed || lines.length + left.length === 0) return failed ?? answers[0];
+
+  const rest = left.length > 0 ? `; the configuration's ratios stay: ${left.join(", ")}` : "";
+  return { body: { effect: `failures undone${rest}` } };
+}
+
 function queryOf(request) {
   return request.isTyped ? "" : "?typed=false";
 }
@@ -173,8 +229,7 @@ function queryOf(request) {
 /** Asks first if the action is final or a reset, or if the catalogue of actions is missing. */
 async function mayRun(line, request) {
   const { warning, isTyped } = request;
-  const words = `${line.toLowerCase().split(/\s+/).join(" ")} `;
-  const action = catalogue.find(entry => words.startsWith(`${entry.name} `));
+  const action = findAction(line);
   const isFinal = action?.danger === "final" || action?.name === RESET;
   if (catalogue.length > 0 && !isFinal && !warning) return true;
 
@@ -224,17 +279,32 @@ function forgetActions() {
 }
 
 /** A result disappears after a while, because the cluster's state changes. */
-function showResult(tone, line, { isTyped }, text) {
+function showResult(tone, line, { isTyped, from }, text) {
   clearTimeout(resultTimer);
   resultTimer = setTimeout(clearResult, RESULT_MS);
   shownLine = line;
   setClass(byId("result"), tone);
   setText(byId("result-line"), isTyped ? shorten(line) : "");
   setText(byId("result-text"), shorten(text));
+  placeResult(from.querySelector(".slot"));
+}
+
+/** If a button's own place is beyond the window's edge, the nearest one in sight serves. */
+function placeResult(own) {
+  const result = byId("result");
+  const topOf = slot => slot.getBoundingClientRect().top;
+  const distanceOf = slot => Math.abs(topOf(slot) - topOf(own));
+  own.append(result);
+  if (isInSight(own)) return;
+
+  const others = [...document.querySelectorAll("#buttons .slot")].filter(isInSight);
+  others.sort((one, other) => distanceOf(one) - distanceOf(other))[0]?.append(result);
 }
 
 function buildChaos() {
-  byId("buttons").append(...GROUPS.map(buildGroup));
+  const [tasks, agents, ...others] = GROUPS.map(buildGroup);
+  byId("ratio").before(tasks, agents);
+  byId("ratio").after(...others);
   byId("ask-no").onclick = () => byId("ask").close();
   byId("ask-yes").onclick = () => byId("ask").close("yes");
   byId("command").onsubmit = async event => {
@@ -243,7 +313,7 @@ function buildChaos() {
     const line = field.value.trim();
     if (!line) return;
 
-    const hasRun = await act(line, { isTyped: true });
+    const hasRun = await runTyped(line, byId("command"));
     if (hasRun && field.value.trim() === line) field.value = "";
   };
 }

@@ -8,6 +8,9 @@ const OPEN_STEPS_MAX = 6;
 // With more tasks than this on the listed agents, cells have no room for names.
 const NAMED_CELLS_MAX = 60;
 
+// The mock lists no more stories than this.
+const STORIES_MAX = 50;
+
 const TONES = {
   TASK_RUNNING: "good", TASK_STAGING: "busy", TASK_STARTING: "busy", TASK_KILLING: "busy",
   TASK_UNREACHABLE: "warn", TASK_UNKNOWN: "warn", TASK_FINISHED: "over", TASK_KILLED: "over",
@@ -26,6 +29,10 @@ const keyOf = item => JSON.stringify([item.id, item.framework_id]);
 /** What the buttons act on: an item of each kind, or null for a random one. */
 const chosen = { task: null, agent: null, framework: null };
 let events = [];
+let shownFaults = [];
+
+/** How many stories to list; 0 for the newest few. */
+let storiesWanted = 0;
 
 const isChosen = (kind, item) => chosen[kind] !== null && keyOf(chosen[kind]) === keyOf(item);
 
@@ -34,8 +41,25 @@ function choose(kind, item) {
   show();
 }
 
+/** The selection as parameters of the request for the overview. */
+function idsOf({ task, agent, framework }) {
+  return {
+    ...task && { task: task.id, task_framework: task.framework_id },
+    ...agent && { agent: agent.id },
+    ...framework && { framework: framework.id },
+  };
+}
+
+/** The user may have selected something else since the request for `asked`. */
+function forgetEnded(asked, ended) {
+  for (const kind in chosen) {
+    if (ended[kind] && chosen[kind] === asked[kind]) chosen[kind] = null;
+  }
+}
+
 function forgetRun() {
   events = [];
+  shownFaults = [];
   for (const kind in chosen) chosen[kind] = null;
 }
 
@@ -188,7 +212,8 @@ function taskRow() {
   node.append(agent, framework);
   return [node, task => {
     pick(task, task.label);
-    button.title = `Select task ${task.id}`;
+    button.title = task.ended ? task.id : `Select task ${task.id}`;
+    button.disabled = task.ended;
     if (task.unknown && !task.unconfirmed) {
       setBadge(badge, "over", "unknown to the master");
     } else {
@@ -224,7 +249,8 @@ function healthRow() {
   const jobs = element("span", "hint");
   const pace = element("span");
   return [element("li", "", badge, name, text, jobs, pace), line => {
-    setBadge(badge, toneOf(line.state), line.unclear ? "unclear" : line.state);
+    const state = line.unclear ? "unclear" : line.state;
+    setBadge(badge, isLive ? toneOf(line.state) : "over", isLive ? state : "unknown");
     setText(name, line.name);
     setText(text, shorten(line.silence ? `${line.text}; ${line.silence}` : line.text));
 
@@ -286,6 +312,13 @@ function showStories({ stories, run }) {
   byId("followed").hidden = stories.total === 0;
   showList(byId("stories"), stories.items, story => `${run} ${story.seq}`, storyRow);
   showCount("stories", stories.items.length, stories.total, "", ", the newest first");
+  const more = byId("stories-more");
+  more.hidden = storiesWanted === 0 && stories.items.length === stories.total;
+  setText(more, storiesWanted === 0 ? "Show older stories" : "Hide older stories");
+  more.onclick = () => {
+    storiesWanted = storiesWanted === 0 ? STORIES_MAX : 0;
+    refresh();
+  };
 }
 
 function storyRow() {
@@ -379,9 +412,14 @@ function findingRow() {
   }];
 }
 
-/** The same list as in the console. */
+/** The same list as in the console. Under the pointer, no row leaves its place. */
 function showFaults({ active }) {
-  showList(byId("faults"), active.items, fault => `${fault.end_action} ${fault.text}`, faultRow);
+  const keyOfFault = fault => `${fault.end_action} ${fault.text}`;
+  const kept = byId("faults").matches(":hover") ? shownFaults : [];
+  const rows = new Map(kept.map(fault => [keyOfFault(fault), { ...fault, isOver: true }]));
+  for (const fault of active.items) rows.set(keyOfFault(fault), fault);
+  shownFaults = [...rows.values()];
+  showList(byId("faults"), shownFaults, keyOfFault, faultRow);
   showCount("faults", active.items.length, active.total, "Nothing is active.");
 }
 
@@ -389,11 +427,14 @@ function faultRow() {
   const name = element("b");
   const note = element("span", "hint");
   const heal = element("button", "undo act", "Undo");
-  return [element("li", "", name, note, heal), fault => {
+  return [element("li", "", heal, name, note), fault => {
+    const left = [fault.note, fault.left && `${fault.left} left`].filter(Boolean).join(", ");
     setText(name, fault.text);
-    setText(note, [fault.note, fault.left && `${fault.left} left`].filter(Boolean).join(", "));
+    setText(note, fault.isOver ? "over" : left);
+    note.title = note.textContent;
+    heal.disabled = fault.isOver === true;
     heal.setAttribute("aria-label", `Undo ${fault.text}`);
-    heal.onclick = () => act(fault.end_action);
+    heal.onclick = () => act(fault.end_action, { from: byId("faults").parentNode });
   }];
 }
 

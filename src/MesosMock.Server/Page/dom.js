@@ -62,7 +62,28 @@ function showList(list, items, keyOf, create) {
 
   rowsOfLists.set(list, rows);
   if (focused && focused !== document.activeElement) {
+    if (!list.closest("[tabindex]")) list.tabIndex = -1;
     const target = focused.isConnected ? focused : list.closest("[tabindex]");
     target.focus({ preventScroll: true });
   }
+}
+
+/** Whether the window shows the top and the bottom of an element, and nothing covers them. */
+function isInSight(node) {
+  const { left, top, width, bottom } = node.getBoundingClientRect();
+  return [top + 2, bottom - 2]
+    .every(y => node.contains(document.elementFromPoint(left + width / 2, y)));
+}
+
+/** A double click, or a key that is held, presses a button or selects a cell only once. */
+function ignoreRepeats() {
+  const ignoreIf = isRepeat => event => {
+    if (!isRepeat(event)) return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const isSecondClick = event => event.detail > 1 && event.target.closest("button, .cell");
+  const isHeldEnter = event => event.repeat && event.key === "Enter";
+  document.addEventListener("click", ignoreIf(isSecondClick), { capture: true });
+  document.addEventListener("keydown", ignoreIf(isHeldEnter), { capture: true });
 }

@@ -60,7 +60,10 @@ async function update(start) {
   const sentToken = token;
   const after = latest?.last_event ?? 0;
   const match = byId("find").value.trim();
-  const query = new URLSearchParams({ only: "overview", match, after, story: shownStory });
+  const asked = { ...chosen };
+  const query = new URLSearchParams({
+    only: "overview", match, after, story: shownStory, stories: storiesWanted, ...idsOf(asked),
+  });
   const answer = await call(`state?${query}`);
   const overview = answer.body?.overview;
   if (!overview) {
@@ -83,6 +86,7 @@ async function update(start) {
 
   if (catalogue.length === 0) await loadCatalogue();
   addEvents(overview.events);
+  forgetEnded(asked, overview.ended);
   latest = overview;
   isLive = true;
   byId("live").hidden = false;
@@ -126,12 +130,16 @@ function show() {
   setClass(byId("live"), isLive ? "" : "stale");
   showCluster(latest);
   showTimeline(latest);
+  showRatios(latest);
   showChaos();
 }
 
 if (PREFIX) addPrefixToUrls();
 if (document.body.dataset.mode === "live") {
+  ignoreRepeats();
   buildChaos();
+  buildRatios();
+  byId("faults").onpointerleave = show;
   byId("find").oninput = refresh;
   byId("timeline-now").onclick = () => showStoryInTimeline(0);
   byId("unlock").onsubmit = event => {

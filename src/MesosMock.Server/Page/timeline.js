@@ -1,9 +1,11 @@
 // Draws the picture of time. The mock sends the console's rows, with times as shares of the width.
 
-const BAR_TONES = { running: "good", changing: "busy", away: "warn", missing: "bad", twice: "bad" };
+const BAR_TONES = {
+  running: "good", changing: "busy", deactivated: "busy", away: "warn",
+  missing: "bad", twice: "bad",
+};
 
-// A failure's text needs this share of the width before the next failure.
-const MARK_TEXT_SHARE_MIN = 0.08;
+const MARK_ROWS_MAX = 5;
 
 /** The number of the story whose time the picture shows; 0 for the present. */
 let shownStory = 0;
@@ -25,7 +27,7 @@ function showTimeline({ timeline, timeline_story: story, timeline_title: title }
   if (!timeline || text === drawnTimeline) return;
   drawnTimeline = text;
   byId("timeline").replaceChildren(
-    timelineRow("", markNodes(timeline.marks), element("span")),
+    ...markRows(timeline.marks),
     ...timeline.rows.map(row => laneRow(row, timeline.marks)),
     timelineRow("", timeline.ticks.map(tickNode), element("span")));
 }
@@ -63,14 +65,21 @@ function endNode({ at, state, failure }) {
   return placed(node, at);
 }
 
-function markNodes(marks) {
-  return marks.map(({ at, text }, place) => {
-    const next = marks[place + 1]?.at;
-    const hasRoom = next === undefined || next - at >= MARK_TEXT_SHARE_MIN;
-    const node = element("span", "mark", hasRoom ? `▼${shorten(text)}` : "▼");
-    node.title = text;
-    return placed(node, at, hasRoom ? next : undefined);
-  });
+/** A row for each of the newest actions, ratios and faults, with a mark for each time. */
+function markRows(marks) {
+  const texts = [...new Set(marks.map(mark => mark.text).reverse())].reverse();
+  const older = texts.length > MARK_ROWS_MAX ? texts.slice(0, 1 - MARK_ROWS_MAX) : [];
+  const rows = texts.slice(older.length)
+    .map(text => markRow(text, marks.filter(mark => mark.text === text)));
+  const rest = marks.filter(mark => older.includes(mark.text));
+  return rest.length > 0 ? [markRow(`${older.length} earlier`, rest), ...rows] : rows;
+}
+
+function markRow(label, marks) {
+  const signs = marks.map(({ at, text }) =>
+    placed(Object.assign(element("i", "end", "▼"), { title: text }), at));
+  const note = element("span", "hint", marks.length > 1 ? `${number(marks.length)} times` : "");
+  return Object.assign(timelineRow(label, signs, note), { className: "mark" });
 }
 
 function tickNode({ at, time }) {

@@ -200,6 +200,13 @@ internal sealed class Observers
     public void OnFiringDue(FaultRule rule, IReadOnlyList<FaultSubject> targets) =>
         Stories.Reach.BeforeFiring(rule, targets);
 
+    /// <summary>A fault has lost a launch, of which neither a task nor an update tells.</summary>
+    public void OnLaunchLost(FaultRule rule)
+    {
+        Timeline?.OnLaunchLost();
+        Stories.Reach.OnLaunchLost(rule);
+    }
+
     /// <summary>Tells the stories whom the running action is about to hit.</summary>
     public void OnTargetsChosen(IEnumerable<object> targets) => Stories.Reach.OnTargets(targets);
 

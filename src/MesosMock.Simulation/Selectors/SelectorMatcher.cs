@@ -238,7 +238,7 @@ internal static class SelectorMatcher
             .SelectMany(ValuesOf)
             .Any(value => Accepts(condition, value));
 
-    private static IEnumerable<string> ValuesOf(AgentAttribute attribute) =>
+    public static IEnumerable<string> ValuesOf(AgentAttribute attribute) =>
         attribute switch
         {
             { Text: { } text } => [text.Value],

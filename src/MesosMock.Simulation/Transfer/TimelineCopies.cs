@@ -13,6 +13,7 @@ internal static class TimelineCopies
         QuietTasks = codec.Number(source?.QuietTasks),
         IncompleteUntil = codec.RealsOrNull(source?.IncompleteUntil is { } at ? [at] : null)?[0],
         HasMessages = false,
+        LostLaunches = codec.List(source?.LostLaunches, (part, at) => part.Real(at)),
     };
 
     public static Lane CopyLane(ViewCodec codec, Lane? source) => new(

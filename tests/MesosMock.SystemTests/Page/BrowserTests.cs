@@ -11,6 +11,7 @@ public sealed class BrowserTests
     [BrowserTheory]
     [InlineData("watching.mjs")]
     [InlineData("breaking.mjs")]
+    [InlineData("choosing.mjs")]
     [InlineData("guarding.mjs")]
     [InlineData("naming.mjs")]
     [InlineData("pointing.mjs")]

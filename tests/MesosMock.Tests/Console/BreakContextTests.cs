@@ -44,6 +44,18 @@ public sealed class BreakContextTests
     }
 
     [Fact]
+    public void An_event_that_was_held_and_delivered_is_listed_once()
+    {
+        using var console = StopAtKill(120, 35);
+        var failure = new TrafficMessage.ToScheduler(new() { Type = EventType.Failure });
+        var held = Interference.AtBreakpoint(InterferenceKind.Held);
+        _traffic.Add(new() { Message = failure, Interference = held });
+        _traffic.Add(new() { Message = failure });
+
+        Assert.Single(Show(console).Split('\n'), row => row.Contains("FAILURE"));
+    }
+
+    [Fact]
     public void Without_a_command_the_output_says_why_it_is_empty()
     {
         using var console = StopAtKill(80, 24);

@@ -1,4 +1,5 @@
 using System.Drawing;
+using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 
 namespace MesosMock.Console.Commands;
 
@@ -56,12 +57,16 @@ internal sealed class BreakContext(ConsoleContext console)
             ToneText.Of(OutputLines.ToneOf(line), $"  {line.Text}").Wrap(width, wrap));
     }
 
-    /// <summary>Heartbeats go on while time stands still, and would push the rest out.</summary>
-    private static bool IsWorthShowing(TrafficRecord record) =>
-        record.Message is not TrafficMessage.ToScheduler
-        {
-            Event.Type: Protocol.V1.Scheduler.EventType.Heartbeat,
-        };
+    private static bool IsWorthShowing(TrafficRecord record) => record.Message switch
+    {
+        // Heartbeats go on while time stands still, and would push the rest out.
+        TrafficMessage.ToScheduler { Event.Type: EventType.Heartbeat } => false,
+
+        // A held event is recorded again when it is delivered, and would look like a duplicate.
+        TrafficMessage.ToScheduler =>
+            record.Interference is not { IsAtBreakpoint: true, Kind: InterferenceKind.Held },
+        _ => true,
+    };
 
     private List<ToneText> WriteMessages(ClusterView view, int count)
     {

@@ -50,8 +50,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Never,
     }
 
-    public bool DropsLaunch(ClusterTask task) =>
-        !Value(KnownToMaster) && TryFire(FaultSubject.Of(task));
+    public bool DropsLaunch(ClusterTask task) => !Value(KnownToMaster) && TryLose(task);
 
     public bool OnLaunched(ClusterTask task)
     {
@@ -64,7 +63,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         // its first task starts.
         var members = task.Group ?? [task];
         var isFirstOfGroup = task == members[0];
-        if (isFirstOfGroup && members.Any(member => TryFire(FaultSubject.Of(member))))
+        if (isFirstOfGroup && members.Any(TryLose))
         {
             foreach (var member in members)
             {
@@ -97,6 +96,17 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         }
 
         return CallVerdict.Pass;
+    }
+
+    private bool TryLose(ClusterTask task)
+    {
+        var isLost = TryFire(FaultSubject.Of(task));
+        if (isLost)
+        {
+            Simulator.Observers.OnLaunchLost(Rule);
+        }
+
+        return isLost;
     }
 
     /// <summary>Reports the task as an agent would that never received its launch.</summary>

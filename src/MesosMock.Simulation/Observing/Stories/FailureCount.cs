@@ -24,6 +24,7 @@ internal sealed class FailureCount(Simulator simulator)
 
     private int _gapsOfTasks;
     private int _open;
+    private int _lostLaunches;
     private TimeSpan _shortest = TimeSpan.MaxValue;
     private Instant? _backAt;
 
@@ -32,6 +33,25 @@ internal sealed class FailureCount(Simulator simulator)
 
     /// <summary>The failures of tasks. An unreachable task that is then gone counts once.</summary>
     public int Tasks { get; private set; }
+
+    /// <summary>Whether a fault has hit a task, which need not have failed.</summary>
+    public bool HasTouchedTask { get; set; }
+
+    /// <summary>Such as <c>6 launches lost</c>; null for none. They are not in
+    /// <see cref="Count"/>: nothing tells which later launch repeats one.</summary>
+    public string? Losses => _lostLaunches switch
+    {
+        0 => null,
+        1 => "1 launch lost",
+        _ => $"{_lostLaunches:N0} launches lost",
+    };
+
+    /// <summary>What has been hit while the cause goes on.</summary>
+    public string SoFar => (Count > 0 ? Summary : Losses) switch
+    {
+        { } hits => $"so far {hits}",
+        null => HasTouchedTask ? "no task has failed" : "no task was hit",
+    };
 
     /// <summary>The longest time to a recovery; null without one.</summary>
     public TimeSpan? Longest { get; private set; }
@@ -63,6 +83,8 @@ internal sealed class FailureCount(Simulator simulator)
 
     /// <summary>Whether the cause has hit a task's work, and that does not run yet.</summary>
     public bool Lacks(ClusterTask task) => _gaps.Contains(WorkOf(task));
+
+    public void OnLaunchLost() => _lostLaunches++;
 
     public void OnHit(ClusterTask task)
     {

@@ -35,6 +35,7 @@ internal sealed class FailureReach(CauseTracer causes, Judges judges, Simulator 
         {
             _running?.Hit.Add(target);
             story?.Frameworks.Add(target);
+            story?.End.Failures.HasTouchedTask |= target.Task is not null;
         }
 
         if (story is not null)
@@ -42,6 +43,9 @@ internal sealed class FailureReach(CauseTracer causes, Judges judges, Simulator 
             judges.RenewSpared(story.Frameworks.Includes);
         }
     }
+
+    public void OnLaunchLost(FaultRule rule) =>
+        causes.FindByRule(rule.Number)?.End.Failures.OnLaunchLost();
 
     public void BeforeHit(StoryDraft story, FailureHit hit)
     {

@@ -65,7 +65,7 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
             return null;
         }
 
-        var count = failures.Count > 0 ? $"so far {failures.Summary}" : "no task was hit";
+        var count = failures.SoFar;
         var awaitsOnlyCalm = facts is { Lasting: null, Planned: not { At: not null } };
         return others switch
         {

@@ -8,6 +8,9 @@ namespace MesosMock.Simulation.Stories;
 internal sealed class StoryEndText(
     StoryEnd end, Instant start, StoryCause cause, Simulator simulator)
 {
+    private string Unharmed =>
+        end.Failures.Losses is { } losses ? $"{losses}, but steady" : "no harm";
+
     /// <summary>Puts a verdict of <see cref="StoryVerdict"/> into words.</summary>
     public LastLine Describe(StoryRecovery recovery, StoryFacts facts)
     {
@@ -134,7 +137,7 @@ internal sealed class StoryEndText(
 
         if (end.LastRecovery is null || end.TimeToRecover is not { } time)
         {
-            return "no harm so far";
+            return $"{Unharmed} so far";
         }
 
         // While a part of the failure is still to come, a time would sound like the verdict.
@@ -217,13 +220,13 @@ internal sealed class StoryEndText(
 
     private LastLine DescribeRatio(Judgement pass, StoryFacts facts)
     {
-        var failures = end.Failures.Count > 0 ? end.Failures.Text : $"no harm{end.Running}";
+        var failures = end.Failures.Count > 0 ? end.Failures.Text : $"{Unharmed}{end.Running}";
         var goesOn = $"; {facts.Lasting?.Subject} goes on";
         var missing = end.Problem is { Damage: Damage.Lost } lost
             ? $"; {JudgementText.Still(lost)}"
             : "";
         var text = failures + missing + goesOn + JudgementText.NotVerified(pass.Unverified);
-        var summary = end.Failures.Count > 0 ? end.Failures.Summary : "no harm";
+        var summary = end.Failures.Count > 0 ? end.Failures.Summary : Unharmed;
         return AddDifference(new LastLine(text) { Summary = summary }.With(end.JobReasons), pass);
     }
 
@@ -262,7 +265,7 @@ internal sealed class StoryEndText(
         if (end.LastRecovery is not { } recovery)
         {
             var soFar = state == StoryState.UnharmedSoFar ? " so far" : "";
-            var outcome = end.JobReasons is [] ? "no harm" : "as expected";
+            var outcome = end.JobReasons is [] ? Unharmed : "as expected";
             return new($"{outcome}{soFar}{end.Running}");
         }
 

@@ -10,6 +10,7 @@ internal static class LaneStates
     public const string Killed = "dead";
     public const string NewId = "new id";
     public const string Registered = "registered";
+    public const string Unreachable = "unreachable";
 
     public static readonly string Finished = EnumNames<TaskState>.Name(TaskState.Finished);
 
@@ -29,6 +30,10 @@ internal static class LaneStates
     }
 
     public static string Of(Agent agent) => SelectorMatcher.StatesOf(agent).First();
+
+    /// <summary>Whether an agent is in reach, but an operator has taken it out of use.</summary>
+    public static bool IsDeactivated(string state) =>
+        state is "draining" or "drained" or "deactivated";
 
     /// <summary>A state as people see it, such as <c>FAILED</c> for <c>TASK_FAILED</c>. JSON
     /// reports have the state itself.</summary>

@@ -25,6 +25,9 @@ internal enum BarKind
 {
     Running,
     Changing,
+
+    /// <summary>An agent is drained or deactivated, and still in reach.</summary>
+    Deactivated,
     Away,
 
     /// <summary>A service has ended against its framework's will, and has no replacement.</summary>

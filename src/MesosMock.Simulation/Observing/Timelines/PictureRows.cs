@@ -14,7 +14,21 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
     private readonly double _end = Math.Min(window.To, timeline.Seconds);
 
     /// <param name="countMax">The most rows; at least 2.</param>
-    public IReadOnlyList<PictureRow> Arrange(int countMax)
+    public IReadOnlyList<PictureRow> Arrange(int countMax) =>
+        countMax > 2 && DrawLostLaunches() is { } lost
+            ? [.. ArrangeLanes(countMax - 1), lost]
+            : ArrangeLanes(countMax);
+
+    /// <returns>Null if the window has none.</returns>
+    private PictureRow? DrawLostLaunches()
+    {
+        var times = timeline.LostLaunches.Where(window.Contains);
+        TaskEnd[] ends = [.. times.Select(at => new TaskEnd(at, "launch lost", IsFailure: true))];
+        var note = $"{ends.Length:N0}{(timeline.IncompleteUntil >= window.From ? "+" : "")} lost";
+        return ends is [] ? null : new("launches", Bars: [], ends, note);
+    }
+
+    private List<PictureRow> ArrangeLanes(int countMax)
     {
         var lanes = timeline.Lanes.Where(lane => lane.Stretches[0].From <= _end)
             .ToLookup(lane => lane.Kind);
@@ -70,9 +84,12 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
 
         // An older task may stay unreachable for ever, so only the newest one tells.
         var newest = Array.FindLast(lanes, lane => StretchAt(lane, at) is not null);
-        return (newest is null ? null : StretchAt(newest, at)?.Phase) switch
+        var stretch = newest is null ? null : StretchAt(newest, at);
+        return stretch?.Phase switch
         {
             Phase.Changing => new(at, at, BarKind.Changing),
+            Phase.Away when LaneStates.IsDeactivated(stretch.State) =>
+                new(at, at, BarKind.Deactivated),
             Phase.Away => new(at, at, BarKind.Away),
             Phase.Ended when newest is { IsService: true, WasKilled: false } =>
                 new(at, at, BarKind.Missing),
@@ -81,6 +98,9 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
     }
 
     private static bool IsUp(Bar bar) => bar.Kind is BarKind.Running or BarKind.Twice;
+
+    private static bool IsDown(Bar bar) =>
+        bar.Kind is BarKind.Deactivated or BarKind.Away or BarKind.Missing;
 
     private static string Text(double seconds) => SpanText.Rough(TimeSpan.FromSeconds(seconds));
 
@@ -192,7 +212,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
                 $"{failures[^1].State} {failures.Count} times",
             _ when outages >= LoopMin && !isLongGap => $"{outages} outages",
             BarKind.Missing => $"missing for {length}",
-            BarKind.Away or BarKind.Changing => $"{state} for {length}",
+            BarKind.Away or BarKind.Deactivated or BarKind.Changing => $"{state} for {length}",
             BarKind.Running when state == LaneStates.NewId => "back with a new id",
             BarKind.Running => DescribeRunning(lanes[0].Kind, bars),
             _ when lanes[^1].WasKilled => "killed on request",
@@ -203,7 +223,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
 
     private static string DescribeRunning(LaneKind kind, List<Bar> bars)
     {
-        var before = bars.FindLastIndex(bar => bar.Kind is BarKind.Away or BarKind.Missing);
+        var before = bars.FindLastIndex(IsDown);
         if (before < 0)
         {
             // A task that is replaced at once leaves no bar of its own for the gap.
@@ -224,7 +244,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
 
         return kind switch
         {
-            _ when bars[0].Kind is BarKind.Away or BarKind.Missing => "back",
+            _ when IsDown(bars[0]) => "back",
             LaneKind.Stream => LaneStates.Connected,
             LaneKind.Agent => LaneStates.Registered,
             _ => bars.Count > 1 ? "newly launched" : "running",

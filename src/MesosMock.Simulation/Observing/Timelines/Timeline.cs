@@ -26,6 +26,10 @@ internal sealed record Timeline(
     /// </summary>
     public double? IncompleteUntil { get; init; }
 
+    /// <summary>When faults have lost launches, which have no lanes; only a running cluster's
+    /// timeline says so.</summary>
+    public IReadOnlyList<double> LostLaunches { get; init; } = [];
+
     /// <summary>Whether calls were recorded. A running cluster has them in its journal.</summary>
     public bool HasMessages { get; init; } = true;
 

@@ -25,6 +25,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     private readonly List<WatchedStream> _streams = [];
     private readonly LinkedDictionary<string, Lane> _agents = new();
     private readonly Queue<Moment> _hits = new();
+    private readonly Queue<double> _lostLaunches = new();
     private readonly WorkLanes _work = new(simulator);
     private readonly Dictionary<string, double> _lastHitsBySource = [];
     private readonly List<StoryDraft> _openStories = [];
@@ -84,6 +85,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         {
             IncompleteUntil = incompleteUntil,
             HasMessages = false,
+            LostLaunches = [.. _lostLaunches],
             QuietTasks = Math.Max(0, living - livingWithLane),
         };
     }
@@ -118,6 +120,10 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         {
             state = LaneStates.Killed;
         }
+        else if (LaneStates.IsDeactivated(state) && agent.Status == AgentStatus.Unreachable)
+        {
+            state = LaneStates.Unreachable;
+        }
 
         var name = SelectorMatcher.ShortIdOf(agent);
         var lane = _agents.Find(name);
@@ -151,6 +157,15 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
 
     public void OnTaskUnknown(ClusterTask task) => _work.OnUnknown(task);
 
+    public void OnLaunchLost()
+    {
+        _lostLaunches.Enqueue(Now);
+        if (_lostLaunches.Count > HitsMax)
+        {
+            _laneDroppedAt = Math.Max(_laneDroppedAt ?? 0, _lostLaunches.Dequeue());
+        }
+    }
+
     public void OnFailureDue(FailureHit hit)
     {
         if (hit.Tasks is [{ IsRefused: true } refused])
@@ -158,7 +173,8 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
             _work.OnRefused(refused);
         }
 
-        var text = hit.Fault?.Definition.Id ?? hit.Ratio?.Name ?? "rule";
+        var text = hit.Fault?.Definition.Id
+            ?? (hit.Ratio is { } ratio ? SettingText.LabelOf(ratio.Name) : "rule");
         if (_lastHitsBySource.TryGetValue(text, out var last) && Now - last < HitInterval)
         {
             return;
