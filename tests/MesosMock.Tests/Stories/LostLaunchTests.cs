@@ -1,3 +1,5 @@
+using MesosMock.Tests.Grading;
+
 namespace MesosMock.Tests.Stories;
 
 /// <summary>A lost launch makes no task and no update, but its story and the timeline tell of it.
@@ -15,6 +17,16 @@ public sealed class LostLaunchTests
         run.Act("ratio set task_failed=0.5", 12);
 
         Assert.Matches(summary, run.Stories[0].Summary);
+    }
+
+    [Fact]
+    public void Alone_the_story_counts_them()
+    {
+        var run = new HandRun(new FrameworkTraits(Purpose: Purpose.Autoscaler));
+
+        var story = run.Act("fault add launch.lost --for 60s", 40);
+
+        Assert.Matches($"^{run.Cluster.View.Faults[0].Fired} launch(es)? lost", story.End);
     }
 
     [Fact]
