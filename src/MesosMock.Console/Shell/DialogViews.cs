@@ -90,9 +90,13 @@ internal abstract class DialogView : Dialog
         return Dim.Func(_ => Math.Min(wanted(), RowsAvailable()));
     }
 
-    /// <summary>The height of a dialog that fills all rows between the tabs and the last action's
-    /// result.</summary>
-    protected Dim AllRows => Dim.Func(_ => (App?.Screen.Height ?? 24) - RowsAbove - RowsBelow);
+    /// <summary>Fills all rows between the tabs and the last action's result.</summary>
+    protected void FillRows()
+    {
+        // Centred by its old height, the dialog would reach below a terminal that has grown.
+        Y = RowsAbove;
+        Height = Dim.Func(_ => (App?.Screen.Height ?? 24) - RowsAbove - RowsBelow);
+    }
 
     protected LineView TextOf(
         Func<(string Text, Tone Tone)> text, Pos? y = null, Dim? height = null)
@@ -371,7 +375,7 @@ internal sealed class ChooserView : DialogView
             RowPointed = (_, _, _) => chooser.Enter(app.Context),
             Y = 1,
         };
-        Height = AllRows;
+        FillRows();
         _detail = TextOf(() => (chooser.Detail, Tone.Text));
         _noMatch = TextOf(() => (chooser.NoMatchText, Tone.Lost), y: 2, height: 2);
         ArrangeParts();
@@ -446,7 +450,7 @@ internal class PageView : DialogView
             Visible = false,
         };
         _search.TextChanged += (_, _) => page.Search(_search.Text);
-        Height = AllRows;
+        FillRows();
         Add(_list, _keys, _search);
         if (page.Heading is not null)
         {

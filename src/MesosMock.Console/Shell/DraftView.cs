@@ -38,7 +38,7 @@ internal sealed class DraftView : DialogView
 
             keys.SetNeedsDraw();
         };
-        Height = AllRows;
+        FillRows();
         Add(_text, reason, keys);
     }
 

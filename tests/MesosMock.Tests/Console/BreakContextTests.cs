@@ -56,6 +56,19 @@ public sealed class BreakContextTests
     }
 
     [Fact]
+    public void The_page_fills_a_terminal_that_has_grown()
+    {
+        using var console = StopAtKill(80, 24);
+        _ = console.Screen();
+
+        console.Resize(200, 50);
+
+        var rows = console.Screen().Split('\n');
+        Assert.Contains("stopped at", rows[2]);
+        Assert.Contains("; deliver", rows[46]);
+    }
+
+    [Fact]
     public void Without_a_command_the_output_says_why_it_is_empty()
     {
         using var console = StopAtKill(80, 24);

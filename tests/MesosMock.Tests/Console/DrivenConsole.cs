@@ -58,6 +58,8 @@ internal sealed class DrivenConsole : IDisposable
 
     public string Screen() => _console.Screen();
 
+    public void Resize(int width, int height) => _console.Resize(width, height);
+
     /// <summary>The rows of the open menu or palette. Drawing them would take far longer.</summary>
     public string[] DialogRows()
     {
