@@ -8,7 +8,7 @@ public sealed class TrendChartTests
 {
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void The_fall_of_one_rack_shows_on_a_scale_from_zero_and_has_the_mark_of_its_action()
+    public void The_fall_of_one_rack_shows_with_its_number_and_has_the_mark_of_its_action()
     {
         var console = Watch(new BoardConsole(new(240, racks: 6), 120, 35), 40);
 
@@ -17,7 +17,7 @@ public sealed class TrendChartTests
         Assert.Matches(
             @"shop ━ services running ╌ expected ▆ 80 tasks hit.*▼ kill rack r2", screen);
         Assert.Matches(@"480┤ +━+┓╌+ ", screen);
-        Assert.Matches(@"480┤.*\n.*│ +┗━+ ", screen);
+        Assert.Matches(@"400┤ +400┗━+ ", screen);
         Assert.Matches(@" 0┤ +▆ +", screen);
         Assert.Matches(@"└─+.* -0:45 ─+ -0:30 ─*▼─* -0:15 ─+ ", screen);
     }
@@ -31,7 +31,7 @@ public sealed class TrendChartTests
 
         var screen = Watch(new BoardConsole(cluster, 120, 35), 10).Screen;
 
-        Assert.Matches(@"480┤ +╌+ .*\n.*│ +━+ ", screen);
+        Assert.Matches(@"(?s)480┤ +╌+ .*400┤ +400━+ ", screen);
     }
 
     [Fact]
@@ -143,6 +143,44 @@ public sealed class TrendChartTests
         var bottom = Assert.Single(picture.Texts, text => text.Text.Text.Contains(" 0┤"));
         Assert.Contains(" 2┤", steady.Text.Text);
         Assert.InRange(steady.Y, 1, bottom.Y - 1);
+    }
+
+    [Theory]
+    [InlineData(5)]
+    [InlineData(6)]
+    [InlineData(8)]
+    [InlineData(14)]
+    public void Each_dip_has_its_number_and_a_deeper_one_is_never_higher(int height)
+    {
+        var steady = new FrameworkHealth(new("id"), "shop", HealthState.Steady)
+        {
+            Expected = 100,
+            Failures = 1,
+        };
+        var trend = new Trend(steady with { Running = 100 }, firstSecond: 0);
+        foreach (var (place, running) in ((int[])[100, 99, 100, 80, 100, 120, 100, 70]).Index())
+        {
+            trend.Add(steady with { Running = running }, second: 6 * place);
+        }
+
+        var area = new Rectangle(0, 0, 80, height);
+        var picture = new BoardPicture(area.Size, default, selectedTask: null);
+        new TrendChart(trend, area).Draw(picture, []);
+
+        Assert.InRange(RowOf("80"), RowOf("99"), RowOf("70"));
+        Assert.Equal(height >= 8, picture.Texts.Any(text => text.Text.Text.Contains("70┤")));
+        Assert.True(height < 8 || (RowOf("99") < RowOf("80") && RowOf("80") < RowOf("70")));
+
+        int RowOf(string number) =>
+            Assert.Single(picture.Texts, text => text.Text.Text.Contains($" {number}┗")).Y;
+    }
+
+    [Fact]
+    public void One_lost_task_of_many_takes_one_row()
+    {
+        var scale = new ServiceScale([new(99, 100, HealthState.Recovering, 1, 0)], rows: 6);
+
+        Assert.Equal([1, 2, 7], ((int[])[100, 99, 0]).Select(scale.RowOf));
     }
 
     [Fact]

@@ -31,6 +31,7 @@ internal sealed class TrendChart
     private readonly int _columnSeconds;
     private readonly TrendSample?[] _columns;
     private readonly long _high;
+    private readonly ServiceScale _scale;
 
     public TrendChart(Trend trend, Rectangle area)
     {
@@ -54,6 +55,7 @@ internal sealed class TrendChart
         _columnSeconds = seconds;
         _columns = ReadColumns(trend, count, seconds);
         _high = FindHigh(_columns, trend.IsOfJobs);
+        _scale = new([.. _columns.OfType<TrendSample>()], PlotRows);
     }
 
     private int PlotRows => _area.Height - OtherRows;
@@ -152,8 +154,7 @@ internal sealed class TrendChart
         return [.. columns.Select(column => trend.Read((first + column) * seconds, seconds))];
     }
 
-    /// <summary>The top of the scale. It begins at 0, or a steady framework would lie at the bottom
-    /// after it has once had more tasks.</summary>
+    /// <summary>The top of the scale.</summary>
     private static long FindHigh(TrendSample?[] columns, bool isOfJobs) => columns
         .OfType<TrendSample>()
         .Select(one => isOfJobs ? one.Finished : Math.Max(one.Running, one.Expected))
@@ -210,33 +211,32 @@ internal sealed class TrendChart
             Put(_scaleWidth - 1, y, Tone.Dim, "│");
         }
 
-        Label(1, $"{_high:N0}");
         if (_trend.IsOfJobs)
         {
+            Label(1, $"{_high:N0}");
             Label(PlotRows, "0");
             Put(_scaleWidth - 2, FailuresRow, Tone.Dim, ThemeMarks.Failed);
             return;
         }
 
-        var expected = _columns[^1]?.Expected ?? 0;
-        Label(RowOf(expected), $"{expected:N0}");
-        Label(FailuresRow, "0");
-
-        void Label(int y, string text) =>
-            Put(_scaleWidth - 1 - text.Length, y, Tone.Dim, $"{text}┤");
-    }
-
-    /// <summary>Only the highest number has the top row, and only 0 shares that of the failures.
-    /// </summary>
-    private int RowOf(long services)
-    {
-        if (services == 0 || services == _high)
+        foreach (var services in _scale.Labels)
         {
-            return services == 0 ? FailuresRow : 1;
+            Label(_scale.RowOf(services), $"{services:N0}");
         }
 
-        var share = (double)(_high - services) / _high;
-        return Math.Clamp(1 + (int)Math.Round(share * PlotRows), 2, PlotRows);
+        // A later label of the same row replaces the earlier one.
+        void Label(int y, string text) => Put(0, y, Tone.Dim, $"{text}┤".PadLeft(_scaleWidth));
+    }
+
+    /// <summary>A difference from what is expected takes a row, however small it is on the scale.
+    /// </summary>
+    private int RowOf(TrendSample sample)
+    {
+        var row = _scale.RowOf(sample.Running);
+        var lack = sample.Expected - sample.Running;
+        return lack != 0 && row == _scale.RowOf(sample.Expected)
+            ? Math.Clamp(row + Math.Sign(lack), 1, PlotRows)
+            : row;
     }
 
     private void DrawServices()
@@ -249,18 +249,63 @@ internal sealed class TrendChart
                 continue;
             }
 
-            // A difference from what is expected takes a row, however small it is on the scale.
             var x = _scaleWidth + column;
-            var expected = RowOf(sample.Expected);
-            var row = RowOf(sample.Running);
-            if (row == expected && sample.Running != sample.Expected)
-            {
-                row = Math.Clamp(row + Math.Sign(sample.Expected - sample.Running), 1, PlotRows);
-            }
-
-            Put(x, expected, Tone.Dim, "╌");
+            var row = RowOf(sample);
+            Put(x, _scale.RowOf(sample.Expected), Tone.Dim, "╌");
             DrawStep(x, before ?? row, row, HealthLook.ToneOf(sample.State));
             before = row;
+        }
+
+        DrawNumbers();
+    }
+
+    /// <summary>Few rows cannot tell all dips apart, so each has its number beside it. The deepest
+    /// get the room first.</summary>
+    private void DrawNumbers()
+    {
+        foreach (var (start, end, worst) in ListDips().OrderByDescending(dip => dip.Worst.Distance))
+        {
+            var text = $"{worst.Running:N0}";
+            var y = RowOf(worst);
+            var before = _scaleWidth + start - text.Length;
+
+            // The line leaves the row in the column after the dip.
+            var after = _scaleWidth + end + 1;
+            if (IsBlank(y, before - 1, text.Length + 1))
+            {
+                Put(before, y, Tone.Text, text);
+            }
+            else if (IsBlank(y, after, text.Length + 1))
+            {
+                Put(after, y, Tone.Text, text);
+            }
+        }
+
+        bool IsBlank(int y, int x, int width) => x >= _scaleWidth && x + width <= _area.Width
+            && _cells[y].Skip(x).Take(width).All(cell => cell.Sign == ' ');
+    }
+
+    /// <summary>The runs of columns in one row in which too few or too many services ran. The row
+    /// of 0 has only that number.</summary>
+    private IEnumerable<(int Start, int End, TrendSample Worst)> ListDips()
+    {
+        int?[] rows =
+        [
+            .. _columns.Select(
+                sample => sample is { Distance: > 0, Running: > 0 } ? RowOf(sample) : (int?)null),
+        ];
+        var start = 0;
+        while (start < rows.Length)
+        {
+            var row = rows[start];
+            var end = start + rows.Skip(start).TakeWhile(other => other == row).Count();
+            var samples = _columns[start..end].OfType<TrendSample>();
+            if (row is not null && samples.MaxBy(sample => sample.Distance) is { } worst)
+            {
+                yield return (start, end, worst);
+            }
+
+            start = end;
         }
     }
 

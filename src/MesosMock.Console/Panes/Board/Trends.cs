@@ -155,6 +155,9 @@ internal sealed class Trend(FrameworkHealth first, long firstSecond)
 internal sealed record TrendSample(
     int Running, int Expected, HealthState State, long Failed, long Finished)
 {
+    /// <summary>How many services too few or too many ran.</summary>
+    public int Distance => Math.Abs(Running - Expected);
+
     public static TrendSample Of(FrameworkHealth health, FrameworkHealth before)
     {
         var finished = health.Jobs?.FinishedTasks - (before.Jobs?.FinishedTasks ?? 0);
@@ -170,7 +173,7 @@ internal sealed record TrendSample(
     /// sight.</summary>
     public TrendSample Merge(TrendSample later)
     {
-        var isWorse = Math.Abs(Running - Expected) > Math.Abs(later.Running - later.Expected);
+        var isWorse = Distance > later.Distance;
         return (isWorse ? this : later) with
         {
             State = State > later.State ? State : later.State,
