@@ -47,6 +47,17 @@ internal static class RunTimes
         return [.. ofSome, ofAll with { RunFor = time }];
     }
 
+    /// <summary>The rules with further ones after them. Those go before the rule that keeps all
+    /// other tasks running, since no rule after that is read.</summary>
+    public static IReadOnlyList<TaskRuleOptions> Add(
+        IReadOnlyList<TaskRuleOptions> rules, IEnumerable<TaskRuleOptions> further)
+    {
+        return [.. rules.TakeWhile(IsBefore), .. further, .. rules.SkipWhile(IsBefore)];
+
+        static bool IsBefore(TaskRuleOptions rule) =>
+            !MatchesAll(rule.Match) || rule.RunFor != Endless || rule.End.Count > 0;
+    }
+
     /// <summary>Whether the configuration lets no task end by itself.</summary>
     public static bool KeepsAllRunning(ClusterOptions options) =>
         options is { RunsTasks: false, AllowTaskDirectives: false, HasJobRule: false }

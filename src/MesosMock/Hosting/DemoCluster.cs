@@ -20,7 +20,7 @@ internal static class DemoCluster
     {
         var cluster = settings.Cluster with
         {
-            TaskRules = [.. settings.Cluster.TaskRules, .. Rules(settings.IsLargeDemo)],
+            TaskRules = RunTimes.Add(settings.Cluster.TaskRules, Rules(settings.IsLargeDemo)),
         };
         cluster = StartTasksQuickly(cluster, settings);
         if (!settings.IsGiven("mesos.capacity"))

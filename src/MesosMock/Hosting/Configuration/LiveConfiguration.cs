@@ -67,6 +67,6 @@ internal sealed class LiveConfiguration(MasterServer server, LiveOptions configu
     {
         _sent = options;
         return _server.ReconfigureAsync(
-            options with { TaskRules = [.. options.TaskRules, .. _added], Design = _design });
+            options with { TaskRules = RunTimes.Add(options.TaskRules, _added), Design = _design });
     }
 }
