@@ -86,8 +86,8 @@ internal static class StoryText
             .ToList();
 
         // The first of a ratio's many failures says nothing about the present.
-        var told = newestFirst.Where(
-            step => step.Item is { Kind: StoryStepKind.Told, IsCaused: true, IsMinor: false });
+        var told = newestFirst.Where(step => step.Item
+            is { Kind: StoryStepKind.Told, IsCaused: true, IsMinor: false, IsRoutine: false });
         var firstCount = story.VerdictSoFar is null && count > 1 ? 1 : 0;
         var cause = lastWords is [] ? told.TakeLast(firstCount) : told.Take(1);
         var evidence = newestFirst.Where(step => step.Item.Kind == StoryStepKind.Evidence).Take(1);
@@ -109,6 +109,7 @@ internal static class StoryText
     /// </summary>
     private static int RankOf(StoryStep step, ActionStory story) => step switch
     {
+        { IsRoutine: true } => 6,
         { IsMinor: true } => 5,
         { Kind: StoryStepKind.Evidence or StoryStepKind.Finding or StoryStepKind.Output } => 0,
         { Kind: StoryStepKind.Told, IsCaused: false } => 4,

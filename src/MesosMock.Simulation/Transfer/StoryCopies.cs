@@ -213,6 +213,7 @@ internal static class StoryCopies
         codec.Flag(source?.IsCaused))
     {
         IsMinor = codec.Flag(source?.IsMinor),
+        IsRoutine = codec.Flag(source?.IsRoutine),
         IsKill = codec.Flag(source?.IsKill),
         IsDetail = codec.Flag(source?.IsDetail),
         Finding = codec.PartOrNull(source?.Finding, CopyStepFinding),

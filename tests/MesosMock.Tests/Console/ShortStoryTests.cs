@@ -25,6 +25,19 @@ public sealed class ShortStoryTests
     }
 
     [Fact]
+    public void It_keeps_a_failover_rather_than_the_jobs_that_have_finished_meanwhile()
+    {
+        var run = new ScriptedRun(runFor: "30s").Play(
+            "launch a.1 b.1; wait 15; master failover --gap 30s; wait 50");
+
+        var steps = StoryText.Choose(run.Story, count: 3).Steps.Select(one => one.Step.Text);
+
+        Assert.Contains(run.Story.Steps, step => step.Text.Contains("FINISHED"));
+        Assert.DoesNotContain(steps, text => text.Contains("FINISHED"));
+        Assert.Contains(steps, text => text.Contains("SUBSCRIBE"));
+    }
+
+    [Fact]
     public void A_whole_story_has_no_mark()
     {
         var run = new ScriptedRun().Play("launch a.1; wait 15; fail a.1; launch a.2");

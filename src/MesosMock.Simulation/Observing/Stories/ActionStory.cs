@@ -295,6 +295,10 @@ internal sealed record StoryStep(TimeSpan After, StoryStepKind Kind, string Text
     /// <summary>Whether the step is left out first when screen space is short.</summary>
     public bool IsMinor { get; init; }
 
+    /// <summary>Whether the step only says that jobs have finished after the failure, as they do
+    /// all the time. It gives way even to minor steps.</summary>
+    public bool IsRoutine { get; init; }
+
     /// <summary>Whether the step is a framework's KILL. Without it, the mock would seem to have
     /// killed the task.</summary>
     public bool IsKill { get; init; }

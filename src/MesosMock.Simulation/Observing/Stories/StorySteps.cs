@@ -71,6 +71,7 @@ internal sealed class StorySteps(Instant start)
             new StoryStep(line.First - start, line.Text.Kind, line.ToText(), line.IsCaused)
             {
                 IsMinor = line.Text.IsMinor,
+                IsRoutine = line.Text.IsFinish && line != _lines[0],
                 IsKill = line.Text.IsKill,
                 Finding = line.Text.Finding is var (title, message)
                     ? new(Keep(title), Keep(message))
@@ -219,6 +220,9 @@ internal sealed partial record StepText(
 
     public bool NamesTaskState { get; private init; }
 
+    /// <summary>Whether the step tells of TASK_FINISHED.</summary>
+    public bool IsFinish { get; private init; }
+
     /// <inheritdoc cref="StoryStep.IsKill"/>
     public bool IsKill { get; private init; }
 
@@ -302,6 +306,7 @@ internal sealed partial record StepText(
             {
                 Task = task,
                 NamesTaskState = true,
+                IsFinish = entry.TaskState == Protocol.V1.TaskState.Finished,
             },
         { EventType: EventType.Rescind } =>
             new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? "") { Noun = "offer" },
