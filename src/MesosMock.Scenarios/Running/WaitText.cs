@@ -44,6 +44,8 @@ internal static class WaitText
                 simulator.Observers.Failures.State.Planned?.Describe(simulator.Now),
             ProblemKind.RecentChange when pending.CalmLeft > TimeSpan.Zero =>
                 $"the framework must stay steady for {SpanText.Countdown(pending.CalmLeft)}",
+            ProblemKind.ConditionUnmet when watch.Goal is { } goal =>
+                $"it waits until {goal}{limit}",
             ProblemKind.ConditionUnmet =>
                 $"it waits for {run.Variables.Fill(watch.Step.Expression ?? "")}{limit}",
             _ when run.Subject.Doubt is { } doubt => JudgementText.ReasonOf(doubt),

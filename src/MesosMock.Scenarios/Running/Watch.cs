@@ -80,6 +80,9 @@ internal sealed class Watch(
     /// <summary>The conditions that were unmet at the last poll.</summary>
     public IReadOnlyList<string> Unmet => expression.DescribeUnmet();
 
+    /// <summary>The first of them in plain words; null if it has none.</summary>
+    public string? Goal => expression.FindUnmet() is [var first, ..] ? first.Goal : null;
+
     /// <summary>How many entries the expression's first unmet journal condition has counted; null
     /// without such a condition.</summary>
     public int? EntryCount =>

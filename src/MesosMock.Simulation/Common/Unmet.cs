@@ -8,6 +8,10 @@ internal sealed record Unmet(string Text)
     /// instead. Leaves out <see cref="Nearest"/>.</summary>
     public string Seen { get; init; } = Text;
 
+    /// <summary>What would meet the condition, such as <c>3 tasks are RUNNING</c>; null if there
+    /// are no plain words for it.</summary>
+    public string? Goal { get; init; }
+
     /// <summary>The entry of the journal that came closest to a match; null for none.</summary>
     public string? Nearest { get; init; }
 

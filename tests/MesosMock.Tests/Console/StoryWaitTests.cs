@@ -181,7 +181,8 @@ public sealed class StoryWaitTests
         await runner.PlayAsync(loaded.Scenario, default);
 
         Assert.Matches(
-            @"(?s)it waits for count.*, at most \d:\d\d.*the next step comes in 0:0\d"
+            @"(?s)it waits until 3 tasks are RUNNING \(now 0\), at most \d:\d\d"
+                + @".*the next step comes in 0:0\d"
                 + @".*steady, at most \d:\d\d: work-.*must stay steady for 0:0\d"
                 + @".*S0 returns in 0:1\d",
             string.Join('\n', waits));

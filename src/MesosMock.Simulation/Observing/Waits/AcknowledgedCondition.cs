@@ -6,6 +6,8 @@ internal sealed class AcknowledgedCondition : StateCondition
 {
     public const string Word = "acknowledged";
 
+    protected override string Goal => "all status updates are acknowledged";
+
     public override Truth Evaluate(in WaitFacts facts)
     {
         // Only a scenario may use the word, and a scenario has a simulator.

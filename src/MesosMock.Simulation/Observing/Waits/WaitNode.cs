@@ -105,7 +105,10 @@ internal sealed class AnyOf(WaitNode[] parts) : WaitNode(parts)
     public override IEnumerable<Unmet> FindUnmet()
     {
         var areAllUnmet = Parts.All(part => part.FindUnmet().Any());
-        return areAllUnmet ? Parts.SelectMany(part => part.FindUnmet()) : [];
+        var unmet = areAllUnmet ? Parts.SelectMany(part => part.FindUnmet()) : [];
+
+        // The goal of one part would hide that another one is enough.
+        return unmet.Select(one => one with { Goal = null });
     }
 }
 
@@ -173,7 +176,27 @@ internal sealed class CountCondition(Selector selector, Comparison comparison, s
             ? withColon
             : $"count({selector.ToStringWithParentheses()})";
         var found = $"is {_lastCount}, not {comparison}";
-        return [new Unmet($"{withColon} {found}") { Seen = $"{asWritten} {found}" }];
+        return [new($"{withColon} {found}") { Seen = $"{asWritten} {found}", Goal = FindGoal() }];
+    }
+
+    /// <returns>Null unless the condition asks for a least number of tasks.</returns>
+    private string? FindGoal()
+    {
+        if (selector.Kind != TargetKind.Task || comparison.Sign is not (">" or ">="))
+        {
+            return null;
+        }
+
+        var least = comparison.Sign == ">" ? comparison.Number + 1L : comparison.Number;
+        var isOfAny = selector.Names is []
+            && selector.Fields.All(one => one.Field is TargetField.State or TargetField.Framework);
+        var noun = isOfAny ? "task" : "matching task";
+        var state = selector.Find(TargetField.State) is { Globs: var states }
+            ? string.Join(" or ", states)
+            : "launched";
+        return least == 1
+            ? $"a {noun} is {state}"
+            : $"{least:N0} {noun}s are {state} (now {_lastCount:N0})";
     }
 }
 

@@ -44,8 +44,11 @@ internal abstract class StateCondition : WaitNode
     /// held.</summary>
     protected string? WhyNot { get; set; }
 
+    /// <inheritdoc cref="Unmet.Goal"/>
+    protected virtual string? Goal => null;
+
     public sealed override IEnumerable<Unmet> FindUnmet() =>
-        WhyNot is null ? [] : [new Unmet(WhyNot)];
+        WhyNot is null ? [] : [new Unmet(WhyNot) { Goal = Goal }];
 }
 
 /// <summary>A wait condition on duplicated or missing tasks: <c>copies(task(web-*)) == 1</c> or
