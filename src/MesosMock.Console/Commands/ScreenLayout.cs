@@ -9,6 +9,10 @@ namespace MesosMock.Console.Commands;
 /// </summary>
 internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Rectangle Stories)
 {
+    /// <summary>The board gets rows for a chart if its agents leave this many of
+    /// <see cref="BoardRoom.RowsShared"/>.</summary>
+    public const int SpareRowsForChart = ChartRowsMin + PairRowsBeforeChart - PairRowsMin;
+
     // The sizes of the body from which panes share it. The terminal has four more rows.
     private const int SharedWidth = 120;
     private const int SharedHeight = 26;

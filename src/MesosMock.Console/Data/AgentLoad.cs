@@ -7,6 +7,8 @@ namespace MesosMock.Console.Data;
 /// <param name="Total">The total amount, including <c>Taken</c>.</param>
 internal sealed record AgentLoad(double Used, double Taken, double Total)
 {
+    public const string TakenSign = "▒";
+
     /// <summary>The amount that is offered or can be offered.</summary>
     public double Free => Math.Max(0, Total - Used - Taken);
 
@@ -36,6 +38,9 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
         return new(lost.Set.Add(shortage.TakenOf(agent.Unallocated.Set, agent.Total.Set)));
     }
 
+    /// <summary>Whether a loss or a shortage has taken any of an agent's resources.</summary>
+    public static bool IsShort(AgentView agent, ClusterView view) => !TakenOf(agent, view).IsEmpty;
+
     /// <summary>Adds the board's bar.</summary>
     public void WriteUse(TextLine line, int width)
     {
@@ -55,7 +60,7 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
         var used = Math.Min(CellsOf(Used), width - 2);
         var free = Math.Min(CellsOf(Free), width - used - 1);
         line.In(Tone.Running, RowLook.Normal).Add(new string('■', used));
-        line.In(Tone.Lost, RowLook.Normal).Add(new string('▒', width - used - free));
+        line.In(Tone.Lost, RowLook.Normal).Add(new string(TakenSign[0], width - used - free));
         line.In(Tone.Dim, RowLook.Normal).Add(new string('·', free));
 
         int CellsOf(double amount)

@@ -305,7 +305,8 @@ internal sealed class TasksPane : TablePane<TaskView>
             return;
         }
 
-        line.Add(tone, $"{ThemeMarks.Unreachable} {UnconfirmedTasks.Word}");
+        var cause = UnconfirmedTasks.CauseOf(View?.FindAgent(task.AgentId));
+        line.Add(tone, $"{ThemeMarks.Unreachable} {cause}");
         _findings.WriteMark(task, View, line);
         _faults.WriteMark(task, line);
     }

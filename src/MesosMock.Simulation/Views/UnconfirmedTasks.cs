@@ -8,6 +8,11 @@ internal static class UnconfirmedTasks
 {
     public const string Word = "unconfirmed";
 
+    /// <summary>What stands beside such a task in place of its state. The cause says more there
+    /// than <see cref="Word"/>, which reads as "not reconciled yet".</summary>
+    public static string CauseOf(AgentView? agent) =>
+        agent is { Condition: AgentCondition.Killed } ? "agent down" : "agent away";
+
     public static bool Has(TaskView task, AgentView? agent) =>
         agent is { IsOutOfContact: true } && IsLive(task);
 

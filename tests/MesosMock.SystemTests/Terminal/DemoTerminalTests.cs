@@ -29,6 +29,17 @@ public sealed class DemoTerminalTests
         Task.WhenAll(CrashAndReplayAsync("", "D"), CrashAndReplayAsync("demo --production"));
 
     [FactWith("tmux")]
+    public async Task The_large_demo_keeps_its_chart_and_names_its_tasks_if_both_fit()
+    {
+        await ShowLargeDemoAsync(170, 48, "(?s)S49 [◇ ] ●.*running ╌");
+        await ShowLargeDemoAsync(200, 50, @"(?s)S49 [^\n]*● [a-z]+-\d.*running ╌");
+    }
+
+    [FactWith("tmux")]
+    public Task The_jobs_of_the_demo_finish_where_all_other_tasks_keep_running() =>
+        Task.WhenAll(FinishJobsAsync("--like-mesos", "D"), FinishJobsAsync("demo --like-mesos"));
+
+    [FactWith("tmux")]
     public async Task A_bug_cannot_be_removed_while_its_verdict_is_still_to_come()
     {
         using var file = new TemporaryFile("framework.timeout = \"1h\"");
@@ -51,10 +62,10 @@ public sealed class DemoTerminalTests
 
         await screen.EnterAsync(":demo");
 
-        await screen.WaitForMatchAsync("demo +8/8 services");
+        await screen.WaitForMatchAsync("demo +5/5 services");
         await screen.PressAsync("P", "k");
         await screen.WaitForMatchAsync(
-            "(?s)sample-python [^\\n]*not subscribed.*demo +[678]/8 services");
+            "(?s)sample-python [^\\n]*not subscribed.*demo +5/5 services");
     }
 
     private static async Task PlayBugAsync(string bug, string reason, string picture)
@@ -74,6 +85,25 @@ public sealed class DemoTerminalTests
             return Regex.IsMatch(page, $"(?s){reason}.*scenario run .*--bug {bug}") ? null : page;
         });
         await RemoveBugAndReplayAsync(screen);
+    }
+
+    private static async Task ShowLargeDemoAsync(int width, int height, string pattern)
+    {
+        await using var screen = await TmuxScreen.OpenAsync(width: width, height: height);
+
+        await screen.StartMockAsync("demo --large");
+
+        await screen.WaitForMatchAsync(pattern);
+    }
+
+    private static async Task FinishJobsAsync(string command, params string[] keys)
+    {
+        await using var screen = await OpenAsync(command);
+        await screen.WaitForMatchAsync("[Pp]ress [DP] to ");
+
+        await screen.PressAsync(keys);
+
+        await screen.WaitForMatchAsync(@"(?s)demo +5/5 services.*jobs: [1-9]\d* finished");
     }
 
     private static async Task CrashAndReplayAsync(string command, params string[] keys)

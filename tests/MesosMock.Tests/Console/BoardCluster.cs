@@ -6,7 +6,12 @@ namespace MesosMock.Tests.Console;
 /// tasks on each agent, replaces none, and holds its further offers.</summary>
 internal sealed class BoardCluster
 {
-    public BoardCluster(int agents, int racks = 1, int tasksEach = 2, string prefix = "web-")
+    public BoardCluster(
+        int agents,
+        int racks = 1,
+        int tasksEach = 2,
+        string prefix = "web-",
+        CapacityMode? capacity = null)
     {
         AgentGroupOptions RackOf(int rack) => new()
         {
@@ -18,6 +23,7 @@ internal sealed class BoardCluster
         {
             Agents = [.. Enumerable.Range(0, Math.Min(racks, agents)).Select(RackOf)],
         };
+        options = options with { Capacity = capacity ?? options.Capacity };
         Mesos = new TestCluster(options, Journal);
         Framework = Mesos.Subscribe(
             TestCluster.InfoOf("shop", null, FrameworkInfoCapabilityType.PartitionAware) with

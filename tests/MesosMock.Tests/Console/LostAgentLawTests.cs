@@ -103,7 +103,7 @@ public sealed class LostAgentLawTests
 
         Assert.Equal(6, Regex.Count(screen, @"● web-\d\.\d"));
         Assert.Contains("6 tasks running", screen);
-        Assert.DoesNotMatch($"unconfirmed|{Outlook}", screen);
+        Assert.DoesNotMatch($"unconfirmed|agent away|{Outlook}", screen);
     }
 
     [SampledTheory(1)]
@@ -146,7 +146,7 @@ public sealed class LostAgentLawTests
     private static void Check(BoardConsole console)
     {
         var board = console.Press("1").Screen;
-        Expect(board, @"\? web-1\.\d +unconfirmed", 3);
+        Expect(board, @"\? web-1\.\d +agent (down|away)", 3);
         Expect(board, @"● web-0\.\d", 3);
         Expect(board, $"[║╚╎└│╰] ?(marked |not noticed )?({Outlook})", 1);
         Expect(board, "3 tasks running · 3 unconfirmed", 1);
@@ -154,7 +154,7 @@ public sealed class LostAgentLawTests
         var health = Assert.Single(console.Cluster.View.Health);
         Assert.Equal(3, TrendSample.Of(health, health).Running);
 
-        Expect(console.Press("4").Screen, @"web-1\.\d +\? unconfirmed", 3);
+        Expect(console.Press("4").Screen, @"web-1\.\d +\? agent (down|away)", 3);
         Expect(console.Press("3 End").Screen, @"task  web-1\.0 \? unconfirmed: S1 ", 1);
         Expect(console.Press("M").Screen, @"S1 .* \?\?\? ", 1);
         console.Press("M");

@@ -10,7 +10,7 @@ public sealed class UnconfirmedTaskTests
 
     [SampledTheory(1)]
     [Trait(Tier.Name, Tier.Fast)]
-    [InlineData(6, @"\? web-1\.0 +unconfirmed")]
+    [InlineData(6, @"\? web-1\.0 +agent down")]
     [InlineData(24, @"S1 .*\? web-1\.0 +\? web-1\.1")]
     [InlineData(60, @"S1 +✖[^S]*\?\?")]
     [InlineData(240, "[▸ ]✖")]

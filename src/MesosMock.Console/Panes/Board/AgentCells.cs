@@ -48,11 +48,13 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
         }
     }
 
-    private static (Tone Tone, string Sign) SignOf(BoardAgent agent)
+    private (Tone Tone, string Sign) SignOf(BoardAgent agent)
     {
         var condition = agent.View.Condition;
         return agent.Trouble switch
         {
+            AgentTrouble.None when AgentLoad.IsShort(agent.View, view) =>
+                (Tone.Lost, AgentLoad.TakenSign),
             AgentTrouble.None => SignOfUse(agent),
             AgentTrouble.Task => (Tone.Lost, TaskStateText.SignOf(Tone.Lost)),
             _ => (ActiveChangeText.ToneOf(condition), ActiveChangeText.SignOf(condition)),
@@ -83,11 +85,11 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
 
         return shown;
 
-        static (int, double, int) RankOf(BoardAgent agent) =>
-            ((int)agent.Trouble, agent.Use, agent.View.Tasks.Count);
+        static (int, bool, double, int) RankOf(BoardAgent agent) =>
+            ((int)agent.Trouble, agent.View.Loss is not null, agent.Use, agent.View.Tasks.Count);
     }
 
-    private static CellLine CreateLine(BoardBand band, BoardSlot[] slots)
+    private CellLine CreateLine(BoardBand band, BoardSlot[] slots)
     {
         BoardSpot[] spots =
             [.. slots.Select(slot => new BoardSpot(BoardTarget.Of(ChooseShown(slot)), slot.Area))];
@@ -106,7 +108,7 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
         return place < 0 ? null : line.Spots[place];
     }
 
-    private static ToneText TextOf(BoardSpot[] cells, BoardSpot? cursor)
+    private ToneText TextOf(BoardSpot[] cells, BoardSpot? cursor)
     {
         var line = new TextLine();
         (Tone, RowLook)? style = null;

@@ -34,6 +34,10 @@ internal sealed class AgentLine(
     /// <summary>Whether only the mouse reaches the parts of the line.</summary>
     public bool IsClickOnly { get; init; }
 
+    /// <summary>The agents of the layout that are in the same condition. They all get the same
+    /// words, so that one state has one look.</summary>
+    public IReadOnlyList<BoardAgent> Peers { get; init; } = [];
+
     private int Room => area.Right - _x;
 
     private AgentCondition Condition => agent.View.Condition;
@@ -46,11 +50,9 @@ internal sealed class AgentLine(
 
     public void DrawRow(string name)
     {
-        var namesWidth = _tasks.Ranked.Take(NamedTasksMin)
-            .Sum(task => Math.Min(WidthOf(task), TaskColumn - 1));
         var head = BeginHead().Add(MarkOf(BoardTarget.Of(agent))).Add(name);
         var barWidth = BarWidthOf(Room - TextColumns.Of(name));
-        DrawAgent(head, barWidth, tasksWidth: namesWidth + WidthOfRest(NamedTasksMin));
+        DrawAgent(head, barWidth, WidthOfNames);
         DrawOffers(before: MarkOf(BoardTarget.Of(agent, BoardKind.Offers)));
         if (!TryDrawNames())
         {
@@ -84,8 +86,8 @@ internal sealed class AgentLine(
         head.Add(name);
         if (IsWell || barWidth > 0)
         {
-            DrawAgent(head, barWidth, tasksWidth: gap + _tasks.Total);
-            PutGap(agent.MayHaveOffers ? 1 : 0);
+            DrawAgent(head, barWidth, one => gap + CountTasks(one));
+            DrawBeforeOffers(hasBar: barWidth > 0);
         }
         else
         {
@@ -110,12 +112,22 @@ internal sealed class AgentLine(
     private static int WidthOf(TaskView task) => BeforeTaskName + TaskLook.MarkOf(task).Length
         + TextColumns.Of(TaskLook.LabelOf(task));
 
+    private static int CountTasks(BoardAgent one) => one.Tasks.Count + one.UnlistedTasks;
+
+    private static int WidthOfNames(BoardAgent one)
+    {
+        var rest = CountTasks(one) - NamedTasksMin;
+        var names = one.Tasks.Take(NamedTasksMin)
+            .Sum(task => Math.Min(WidthOf(task), TaskColumn - 1));
+        return rest > 0 ? names + $" +{rest}".Length : names;
+    }
+
     private TextLine BeginHead() => new TextLine().In(IsWell ? Tone.Title : AgentTone);
 
     /// <param name="head">The agent's name, padded to the width of all names.</param>
     /// <param name="barWidth">The width of the bar for the use; 0 for none.</param>
-    /// <param name="tasksWidth">The room that the agent's trouble should leave for tasks.</param>
-    private void DrawAgent(TextLine head, int barWidth, int tasksWidth)
+    /// <param name="tasksWidthOf">The room that an agent's trouble should leave for tasks.</param>
+    private void DrawAgent(TextLine head, int barWidth, Func<BoardAgent, int> tasksWidthOf)
     {
         if (IsWell)
         {
@@ -128,23 +140,37 @@ internal sealed class AgentLine(
         var offerWidth = agent.MayHaveOffers ? 2 : 0;
         var start = head.Columns + 1;
         var widthMin = barWidth + 2 - offerWidth;
-        var wordsRoom = Math.Max(widthMin, Room - start - offerWidth - tasksWidth);
-        PutHead(head.Add(' ').Add(FitCondition(wordsRoom)).PadTo(start + widthMin));
+        BoardAgent[] alike = [agent, .. Peers];
+        var wordsRoom = Math.Max(widthMin, Room - start - offerWidth - alike.Max(tasksWidthOf));
+        PutHead(head.Add(' ').Add(FitCondition(alike, wordsRoom)).PadTo(start + widthMin));
     }
 
     private void PutHead(TextLine head) =>
         Put(BoardTarget.Of(agent), head, isAlarm: !IsWell && !agent.View.HasLeft);
 
-    private string FitCondition(int room)
+    /// <summary>The longest wording that fits for all those agents, in the width of the widest.
+    /// </summary>
+    private string FitCondition(BoardAgent[] alike, int room)
     {
         var sign = ActiveChangeText.SignOf(Condition);
-        var word = AgentConditions.WordOf(Condition);
+        var word = $"{sign} {AgentConditions.WordOf(Condition)}";
+        if (word.Length > room)
+        {
+            return sign;
+        }
 
         // The tasks matter more than a long wording.
-        var wordings = UnconfirmedTasks.OutlookOf(agent.View, view);
-        var outlooks = _isTile || _tasks.Total <= NamedTasksMin ? wordings : wordings.TakeLast(1);
-        string[] texts = [.. outlooks.Select(one => $"{sign} {word}, {one}"), $"{sign} {word}"];
-        return Array.Find(texts, text => text.Length <= room) ?? sign;
+        var isBrief = !_isTile && alike.Max(CountTasks) > NamedTasksMin;
+        var outlooks = alike.Select(one => UnconfirmedTasks.OutlookOf(one.View, view))
+            .Select(wordings => isBrief ? wordings.TakeLast(1) : wordings)
+            .Select(wordings => wordings.Select(outlook => $"{word}, {outlook}"));
+        string[] texts =
+        [
+            .. outlooks.Select(wordings => wordings.FirstOrDefault(Fits, word)),
+        ];
+        return texts[0].PadRight(texts.Max(text => text.Length));
+
+        bool Fits(string text) => text.Length <= room;
     }
 
     private void DrawUse(int width)
@@ -158,6 +184,17 @@ internal sealed class AgentLine(
         AgentLoad.OfCpus(agent.View, view).WriteUse(line, width);
         picture.Put(_x, area.Y, line.Columns, line.Finish());
         _x += line.Columns;
+    }
+
+    /// <summary>A tile without a bar has only this column to show a shortage.</summary>
+    private void DrawBeforeOffers(bool hasBar)
+    {
+        if (!hasBar && AgentLoad.IsShort(agent.View, view))
+        {
+            picture.Put(_x, area.Y, Tone.Lost, AgentLoad.TakenSign);
+        }
+
+        PutGap(agent.MayHaveOffers ? 1 : 0);
     }
 
     /// <summary>The place of offers stays while there is none, so that the cursor can wait there.
@@ -182,7 +219,10 @@ internal sealed class AgentLine(
     {
         var count = CountWholeNames();
         var nameRoom = Room;
-        var wanted = Math.Max(_tasks.Needed, _tasks.Ranked.Take(NamedTasksMin).Count());
+
+        // All tasks of a lost agent are in trouble, so one name tells as much as all their symbols.
+        var needed = IsWell ? _tasks.Needed : Math.Min(_tasks.Needed, 1);
+        var wanted = Math.Max(needed, _tasks.Ranked.Take(NamedTasksMin).Count());
         for (; wanted > count; wanted--)
         {
             var share = ((Room - WidthOfRest(wanted)) / wanted) - BeforeTaskName;
@@ -194,7 +234,7 @@ internal sealed class AgentLine(
             }
         }
 
-        if (count < _tasks.Needed)
+        if (count < needed)
         {
             return false;
         }
@@ -202,13 +242,16 @@ internal sealed class AgentLine(
         var shown = _tasks.Take(count);
         var spare = Room - WidthOfRest(count) - shown.Sum(WidthOf);
         var needsStates = IsWell && shown.Any(agent.IsTroubled);
+
+        // The columns leave room for a count of further tasks, so that rows with one align, too.
+        var column = Math.Min(TaskColumn, (Room - " +9".Length) / NamedTasksMin);
         foreach (var (place, task) in shown.Index())
         {
             var start = _x;
             spare -= DrawName(task, nameRoom, spare);
 
             // Spare room aligns the names of all rows, unless a state may need it.
-            var padding = Math.Max(TaskColumn - (_x - start), 0);
+            var padding = Math.Max(column - (_x - start), 0);
             if (place < shown.Length - 1 && spare > 0 && !needsStates)
             {
                 padding = Math.Min(padding, spare);

@@ -6,6 +6,9 @@ namespace MesosMock.Console.Panes;
 /// </summary>
 internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLayout layout)
 {
+    private ILookup<AgentCondition, BoardAgent> ByCondition => field ??=
+        layout.Slots.Select(slot => slot.Agents[0]).ToLookup(agent => agent.View.Condition);
+
     /// <summary>Draws the labels and the agents; cells come from <see cref="AgentCells"/>.
     /// </summary>
     /// <param name="hint">Stands at the end of the line about the cursor; null for none.</param>
@@ -37,11 +40,22 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
         var spot = new BoardSpot(BoardTarget.Of(group), area.X, area.Y, area.Width - 1, area);
         var others = layout.Groups.Take(IdText.OthersMax).Select(other => other.Label);
         var label = IdText.FitAmong(group.Label, spot.Width - 1, others);
-        picture.Put(spot, new TextLine().Add(Tone.Accent, label));
+        var outage = FindSharedOutage(group);
+        var tone = outage is { } condition ? ActiveChangeText.ToneOf(condition) : Tone.Accent;
+        picture.Put(spot, new TextLine().Add(tone, label), isAlarm: outage is not null);
         for (var y = area.Y + 1; y < area.Bottom; y++)
         {
-            picture.Put(area.X + 1, y, Tone.Accent, y < area.Bottom - 1 ? "│" : "╰");
+            picture.Put(area.X + 1, y, tone, y < area.Bottom - 1 ? "│" : "╰");
         }
+    }
+
+    /// <returns>Null unless all agents of the group are in the same outage.</returns>
+    private static AgentCondition? FindSharedOutage(BoardGroup group)
+    {
+        var first = group.Agents[0].View.Condition;
+        var isShared = AgentConditions.IsOutage(first)
+            && group.Agents.All(agent => agent.View.Condition == first);
+        return isShared ? first : null;
     }
 
     private void DrawAgent(BoardSlot slot, BoardBand band)
@@ -55,10 +69,12 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
         }
 
         var name = agent.Name.PadRight(layout.NameWidth);
+        var condition = agent.View.Condition;
+        BoardAgent[] peers = condition == AgentCondition.Well ? [] : [.. ByCondition[condition]];
         if (layout.Size == AgentSize.Tile)
         {
             var hasDivider = area.X > band.Label.Right;
-            new AgentLine(picture, view, agent, area).DrawTile(name, hasDivider);
+            new AgentLine(picture, view, agent, area) { Peers = peers }.DrawTile(name, hasDivider);
             return;
         }
 
@@ -68,7 +84,7 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
             picture.Put(area.Right, area.Y, Tone.Border, AgentLine.Divider);
         }
 
-        new AgentLine(picture, view, agent, area).DrawRow(name);
+        new AgentLine(picture, view, agent, area) { Peers = peers }.DrawRow(name);
     }
 
     private void DrawCursorLine(ToneText? hint)

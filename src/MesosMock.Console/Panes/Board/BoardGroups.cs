@@ -37,9 +37,7 @@ internal static class BoardGroups
     [
         .. agents.GroupBy(agent => FindValue(agent, key))
             .OrderBy(group => group.Key is null)
-            .ThenBy(group => group.Key?.TrimEnd("0123456789".ToCharArray()), StringComparer.Ordinal)
-            .ThenBy(group => group.Key?.Length) // r2 before r10
-            .ThenBy(group => group.Key, StringComparer.Ordinal)
+            .ThenBy(group => group.Key ?? "", Comparer<string>.Create(NameOrder.Compare))
             .Select(group => CreateGroup(key, group.Key, [.. group])),
     ];
 

@@ -46,10 +46,20 @@ internal sealed class BoardHeight(BoardHead head)
         BoardAgent[] agents = [.. scope.AllAgents];
         var grouping = scope.RequestForAll ?? scope.FindUsualGrouping(agents);
         var rows = FindRows(room, Arrange);
+        var getsChartRows = room.RowsShared - rows >= ScreenLayout.SpareRowsForChart;
+        if (!getsChartRows && !HasChart(rows))
+        {
+            rows = Arrange(rows).Size switch
+            {
+                AgentSize.Row when scope.IsForAudience => FindRows(room, ArrangeTiles),
+                AgentSize.Card => GrowCards(rows),
+                _ => rows,
+            };
+        }
+
         if (_chosenFor != input || Arrange(rows).Size < Arrange(_need.Rows).Size)
         {
-            var chart = ChartRoom.Arrange(agents, grouping, RoomOfAgents(rows)).Chart;
-            _need = new(rows, HasChart: !chart.IsEmpty);
+            _need = new(rows, HasChart(rows));
         }
 
         _chosenFor = input;
@@ -59,6 +69,16 @@ internal sealed class BoardHeight(BoardHead head)
         Size InsideOf(int height) => new(room.Width - FrameSize, height - FrameSize);
 
         BoardLayout Arrange(int height) => BoardLayout.Of(agents, grouping, RoomOfAgents(height));
+
+        BoardLayout ArrangeTiles(int height) =>
+            BoardLayout.Of(agents, grouping, RoomOfAgents(height), AgentSize.Tile);
+
+        bool HasChart(int height) =>
+            !ChartRoom.Arrange(agents, grouping, RoomOfAgents(height)).Chart.IsEmpty;
+
+        // Further tasks say more than further ended offers. A low chart would take their rows.
+        int GrowCards(int height) =>
+            height < room.RowsShared - 1 && !HasChart(height + 1) ? GrowCards(height + 1) : height;
 
         Rectangle RoomOfAgents(int height)
         {

@@ -42,7 +42,8 @@ internal sealed record BoardLayout(AgentSize Size, IReadOnlyList<BoardBand> Band
 
     /// <summary>Takes the most detailed size at which all agents fit. Groups that nobody has asked
     /// for give way to a more detailed size.</summary>
-    public static BoardLayout Of(BoardAgent[] agents, Grouping grouping, Rectangle room)
+    public static BoardLayout Of(
+        BoardAgent[] agents, Grouping grouping, Rectangle room, AgentSize largest = AgentSize.Card)
     {
         // Cards say everything themselves. The other sizes have a line about the cursor.
         var aboveLine = room with { Height = Math.Max(1, room.Height - 1) };
@@ -53,7 +54,7 @@ internal sealed record BoardLayout(AgentSize Size, IReadOnlyList<BoardBand> Band
 
         var groups = grouping.Key is { } key ? BoardGroups.ByKey(agents, key) : null;
         var nameWidth = agents.Max(agent => agent.Name.Length);
-        foreach (var size in (AgentSize[])[AgentSize.Card, AgentSize.Row, AgentSize.Tile])
+        for (var size = largest; size < AgentSize.Cell; size++)
         {
             var area = size == AgentSize.Card ? room : aboveLine;
             var grid = new Grid(size, nameWidth, area);

@@ -120,8 +120,8 @@ internal sealed class BoardPane : Pane
         _scope.OnNewStates();
 
         // The first hint of the large demo is about a rack, so it needs the groups at any size.
-        _scope.KeepsUsualGroups = _sources.Demo is { IsLarge: true };
-        _cursor.StartsOnGroup = _scope.KeepsUsualGroups && !view.HasActions;
+        _scope.IsForAudience = _sources.Demo is { IsLarge: true };
+        _cursor.StartsOnGroup = _scope.IsForAudience && !view.HasActions;
         _cursor.Update(view, _scope);
     }
 

@@ -13,8 +13,9 @@ internal sealed class BoardScope(BoardAgents all)
     /// <summary>The layout that <see cref="Arrange"/> has returned last.</summary>
     public BoardLayout Layout { get; private set; } = new(AgentSize.Card, [], Rectangle.Empty);
 
-    /// <summary>Whether the usual groups stay even if the agents must then be smaller.</summary>
-    public bool KeepsUsualGroups
+    /// <summary>Whether the usual groups and the chart stay even if the agents must then be
+    /// smaller.</summary>
+    public bool IsForAudience
     {
         get;
         set
@@ -51,12 +52,15 @@ internal sealed class BoardScope(BoardAgents all)
         _arrangedFor = (all.All, room, level);
         _shown = [.. agents];
         Opened = level.Opened is { } group ? group with { Agents = agents } : null;
-        Layout = ChartRoom.Arrange(agents, level.Request ?? FindUsualGrouping(agents), room);
+        var grouping = level.Request ?? FindUsualGrouping(agents);
+        Layout = IsForAudience && !IsInGroup
+            ? ChartRoom.KeepChart(agents, grouping, room)
+            : ChartRoom.Arrange(agents, grouping, room);
         return Layout;
     }
 
     public Grouping FindUsualGrouping(BoardAgent[] agents) =>
-        new(BoardGroups.FindUsualKey(agents), IsRequested: KeepsUsualGroups);
+        new(BoardGroups.FindUsualKey(agents), IsRequested: IsForAudience);
 
     /// <summary>Notes a new snapshot, in which agents may be in other states.</summary>
     public void OnNewStates()

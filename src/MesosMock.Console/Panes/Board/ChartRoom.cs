@@ -18,9 +18,27 @@ internal static class ChartRoom
     private static readonly Size GoodCard = new(40, 9);
 
     /// <summary>The layout of the agents, with a chart beside or below them if that fits.</summary>
-    public static BoardLayout Arrange(BoardAgent[] agents, Grouping grouping, Rectangle room)
+    public static BoardLayout Arrange(BoardAgent[] agents, Grouping grouping, Rectangle room) =>
+        Arrange(agents, grouping, room, AgentSize.Card, LowChartHeight);
+
+    /// <summary>The same, but the chart goes before the bars of tiles, and rows become tiles if
+    /// only those leave room for it.</summary>
+    public static BoardLayout KeepChart(BoardAgent[] agents, Grouping grouping, Rectangle room)
     {
-        var whole = BoardLayout.Of(agents, grouping, room);
+        var usual = Arrange(agents, grouping, room, AgentSize.Card, GoodChartHeight);
+        if (usual is not { Size: AgentSize.Row, Chart.IsEmpty: true })
+        {
+            return usual;
+        }
+
+        var ofTiles = Arrange(agents, grouping, room, AgentSize.Tile, GoodChartHeight);
+        return ofTiles.Chart.IsEmpty ? usual : ofTiles;
+    }
+
+    private static BoardLayout Arrange(
+        BoardAgent[] agents, Grouping grouping, Rectangle room, AgentSize largest, int tightRowsMax)
+    {
+        var whole = BoardLayout.Of(agents, grouping, room, largest);
         var hasCards = whole.Size == AgentSize.Card;
         var beside = ListBeside(whole, room);
 
@@ -36,7 +54,7 @@ internal static class ChartRoom
         var charts = wide.Concat(beside).Concat(below.Except(wide));
         var roomy = charts.Select(TryArrange).OfType<BoardLayout>()
             .Where(layout => IsRoomy(layout, whole));
-        var tight = below.Where(chart => chart.Height <= LowChartHeight)
+        var tight = below.Where(chart => chart.Height <= tightRowsMax)
             .Select(TryArrange).OfType<BoardLayout>();
         return roomy.Concat(tight).FirstOrDefault(whole);
 
@@ -45,7 +63,7 @@ internal static class ChartRoom
             var rest = chart.X > room.X
                 ? room with { Width = room.Width - chart.Width }
                 : room with { Height = room.Height - chart.Height };
-            var smaller = BoardLayout.Of(agents, grouping, rest);
+            var smaller = BoardLayout.Of(agents, grouping, rest, largest);
             return ShowsAsMuch(smaller, whole) ? smaller with { Chart = chart } : null;
         }
     }

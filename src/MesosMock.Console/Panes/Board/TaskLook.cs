@@ -30,7 +30,7 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
         if (UnconfirmedTasks.Has(task, agent))
         {
             var tone = TaskStateText.ToneOfUnconfirmed(agent);
-            return new(tone, ThemeMarks.Unreachable, UnconfirmedTasks.Word);
+            return new(tone, ThemeMarks.Unreachable, UnconfirmedTasks.CauseOf(agent));
         }
 
         if (UnconfirmedTasks.RunsUnknown(task, agent))
