@@ -186,6 +186,10 @@ internal abstract class ListPane(char number, string title) : Pane(number, title
 
     public abstract void SortBy(int column);
 
+    /// <summary>The present place of the row that was last drawn at a place. A click gives the
+    /// focus before it selects, and that may change the order.</summary>
+    public virtual int FindDrawnRow(int place) => place;
+
     /// <summary>Handles a click or drag in a cell. <c>share</c> is the horizontal position in it,
     /// from 0 to 1.</summary>
     public virtual void Point(int place, int column, double share, ConsoleContext context)

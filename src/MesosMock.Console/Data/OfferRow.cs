@@ -18,6 +18,13 @@ internal readonly record struct OfferRow(OfferView Offer, EndedOfferView? End = 
         _ => Tone.Lost,
     };
 
+    /// <summary>The time since the master made the offer.</summary>
+    public TimeSpan AgeAt(Instant now) => now - Offer.MadeAt;
+
+    /// <summary>Tenths of a second would change with each frame.</summary>
+    public string DescribeAge(Instant now) =>
+        SpanText.Rough(TimeSpan.FromSeconds(Math.Floor(AgeAt(now).TotalSeconds)));
+
     /// <summary>How long the framework has held the offer.</summary>
     public TimeSpan HeldFor(Instant now) => (End?.EndedAt ?? now) - Offer.MadeAt;
 

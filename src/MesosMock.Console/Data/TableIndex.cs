@@ -131,7 +131,7 @@ internal sealed class TableIndex<TRow>
         });
         var byText = Comparer<(string Text, int Place)>.Create((left, right) =>
         {
-            var comparison = sign * string.CompareOrdinal(left.Text, right.Text);
+            var comparison = sign * NameOrder.Compare(left.Text, right.Text);
             return comparison != 0 ? comparison : left.Place.CompareTo(right.Place);
         });
         Array.Sort(texts, order, byText);

@@ -34,12 +34,22 @@ internal sealed class OffersPane : TablePane<OfferRow>
             NumberColumn("CPU", 5, row => row.Offer.Resources.Cpus, "0.0#", priority: 2),
             NumberColumn("MEM", 9, row => row.Offer.Resources.Mem, priority: 3),
             new("STATE", 11, (row, line) => line.Add(row.Tone, row.State)),
+            new("AGE", 6, (row, line) => line.Add(row.DescribeAge(Now)))
+            {
+                IsRight = true,
+                IsDuration = true,
+                Number = row => row.AgeAt(Now).TotalMilliseconds,
+                Priority = 1,
+            },
             new("HELD", 6, (row, line) => line.Add(row.DescribeTime(Now)))
             {
                 IsRight = true,
                 IsDuration = true,
                 Number = row => row.HeldFor(Now).TotalMilliseconds,
-                Priority = 1,
+                Priority = 3,
+
+                // Until an offer ends, this would only repeat its age.
+                WriteShown = (row, line) => line.Add(row.End is null ? "" : row.DescribeTime(Now)),
             },
             new("RESULT", 18, (row, line) => line.Add(row.Result)) { IsWide = true },
         ];

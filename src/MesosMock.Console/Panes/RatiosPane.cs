@@ -13,9 +13,13 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     private const int DurationField = 1;
     private const int IntervalField = 2;
 
+    private static readonly string[] MainRatios =
+        ["task_failed", "task_dropped", "agent_killed", "resources_lost"];
+
     private readonly RatioValues _values;
     private readonly ObservedOutcomes _seen = new();
     private RatioRow[] _rows = [];
+    private RatioRow[] _drawnRows = [];
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
 
     public RatiosPane(ConsoleSources sources)
@@ -69,6 +73,12 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         line.Add(whole.Length <= line.Room ? whole : $"press {steps}");
     }
 
+    public override void FitRows(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
+        _drawnRows = _rows;
+
+    public override int FindDrawnRow(int place) =>
+        place < _drawnRows.Length ? Array.IndexOf(_rows, _drawnRows[place]) : place;
+
     public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
         _wrap = text => wrap(text, width);
 
@@ -99,8 +109,20 @@ internal sealed class RatiosPane : TablePane<RatioRow>
     protected override IReadOnlyList<RatioRow> RowsOf(ClusterView view)
     {
         _values.Update(view);
-        _rows = [.. RatioRow.All];
+        _rows = HasFocus() ? [.. RatioRow.All] : [.. RatioRow.All.OrderBy(RankBesideBoard)];
         return _rows;
+    }
+
+    /// <summary>Beside the board, few rows are in sight: those that act, and then one for each kind
+    /// of failure.</summary>
+    private int RankBesideBoard(RatioRow row)
+    {
+        if (_values.ShareOf(row) > 0 || _values.TemporaryOf(row) is not null)
+        {
+            return 0;
+        }
+
+        return MainRatios.Contains(row.Key) ? 1 : 2;
     }
 
     protected override string IdOf(RatioRow row) => row.Name;

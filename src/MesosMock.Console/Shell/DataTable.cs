@@ -52,6 +52,12 @@ internal sealed class DataTable : View
     /// <summary>Whether to show the last rows, independent of the selection.</summary>
     public bool IsAtEnd { get; set; }
 
+    /// <summary>Whether to show the first rows, independent of the selection.</summary>
+    public bool IsAtStart { get; set; }
+
+    /// <inheritdoc cref="ListPane.FindDrawnRow"/>
+    public Func<int, int> FindDrawnRow { get; init; } = place => place;
+
     public Action<int>? TitleClicked { get; init; }
 
     /// <summary>Handles a click or drag in a row: its index, the column, and the horizontal
@@ -170,6 +176,7 @@ internal sealed class DataTable : View
         }
         else if (row < _model.Count)
         {
+            row = FindDrawnRow(row);
             var isSelected = IsActive && row == _model.Selected;
             _model.Select(row);
             if (isRight)
@@ -195,9 +202,9 @@ internal sealed class DataTable : View
     private int ChooseTop(int rows)
     {
         var topOfLastPage = Math.Max(0, _model.Count - rows);
-        if (IsAtEnd)
+        if (IsAtStart || IsAtEnd)
         {
-            return topOfLastPage;
+            return IsAtEnd ? topOfLastPage : 0;
         }
 
         var withSelectionLast = _model.Selected - rows + 1;
@@ -343,12 +350,15 @@ internal sealed class DataTable : View
         {
             Move(x, 0);
             SetAttribute(titleStyle);
-            var title = TextColumns.Fit(TitleOf(column), width);
-            AddStr(Pad(title, column, width, gap).Text);
+            var title = TitleOf(column, width, gap);
+            var overhang = Math.Max(0, TextColumns.Of(title) - width);
+            AddStr(Pad(title, column, width, gap - overhang).Text);
         }
     }
 
-    private string TitleOf(int column)
+    /// <summary>The mark of the sorted column may take the gap after it, and is never cut.
+    /// </summary>
+    private string TitleOf(int column, int width, int gap)
     {
         if (column == SignColumn)
         {
@@ -359,10 +369,11 @@ internal sealed class DataTable : View
         var title = _columns[modelColumn].Title;
         if (modelColumn != _model.Query.SortColumn)
         {
-            return title;
+            return TextColumns.Fit(title, width);
         }
 
-        return _model.Query.IsDescending ? $"{title}▼" : $"{title}▲";
+        var mark = _model.Query.IsDescending ? "▼" : "▲";
+        return TextColumns.Fit(title, gap > 0 ? width : width - 1) + mark;
     }
 
     private void DrawRow(int row)

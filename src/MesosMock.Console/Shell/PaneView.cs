@@ -34,6 +34,7 @@ internal sealed class PaneView : FramedView
         _app = app;
         _table = new DataTable(pane.Table, look)
         {
+            FindDrawnRow = pane.FindDrawnRow,
             TitleClicked = pane.SortBy,
             RowPointed = (place, column, share) => pane.Point(place, column, share, app.Context),
             MenuWanted = () => app.Run("chaos"),
@@ -68,6 +69,7 @@ internal sealed class PaneView : FramedView
         }
 
         _table.IsActive = IsFocused;
+        _table.IsAtStart = _pane.IsOnFirstScreen && !IsFocused;
         _table.IsAtEnd = _pane.Follows && !IsFocused;
         _table.Show();
         _table.Visible = _pane.Table.Count > 0;

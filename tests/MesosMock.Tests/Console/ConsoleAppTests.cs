@@ -266,7 +266,7 @@ public sealed class ConsoleAppTests
         using var console = new DrivenConsole(60, 15).Press("3", "x", "+", "Home");
         Assert.DoesNotContain("black hole", console.Screen());
 
-        console.Press([.. Enumerable.Repeat("Down", 17)]);
+        console.Press([.. Enumerable.Repeat("Down", 18)]);
 
         Assert.Contains("black hole", console.Screen());
     }

@@ -400,14 +400,14 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private Menu CreateMenu(TargetKind kind, ConsoleContext context)
     {
-        var ofList = ListMenu.EntryOf(this, context);
+        MenuEntry[] others = [ChaosMenus.ShortageEntryOf(context), ListMenu.EntryOf(this, context)];
         if (MenuTargets() is { Count: > 0 } rows)
         {
-            return ChaosMenus.ForTargets(kind, TargetKeysOf(rows), context, ofList);
+            return ChaosMenus.ForTargets(kind, TargetKeysOf(rows), context, others);
         }
 
         // The entries that need no row stay within reach.
-        MenuEntry[] entries = [ChaosMenus.FailoverEntryOf(context), ofList];
+        MenuEntry[] entries = [ChaosMenus.FailoverEntryOf(context), .. others];
         context.Check(entries);
         return new Menu(DescribeEnd(), $"Select another {Noun} for its actions.", entries);
     }
