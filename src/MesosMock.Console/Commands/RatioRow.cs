@@ -15,7 +15,7 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
 
     private static readonly RatioRow LossInterval = new(
         "resources_interval", "time between two losses of resources",
-        "After each such interval, the agents lose that ratio of their free resources.");
+        "After each such interval, the agents lose that share of their free resources.");
 
     private static readonly RatioRow[] AgentShares =
     [
@@ -42,7 +42,7 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
     /// <summary>Ratio of tasks that fail with TASK_ERROR at launch.</summary>
     public static RatioRow Error { get; } = new(
         "task_error", "ratio of launches that get TASK_ERROR",
-        "The master refuses this ratio of the launches with TASK_ERROR.")
+        "The master refuses this share of the launches with TASK_ERROR.")
     {
         ShortName = "ERROR",
         Whole = "launches",
@@ -54,7 +54,7 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
         .. Shares,
         Error,
         new("task_lost_recovered", "ratio of lost tasks that run again",
-            "This ratio of the tasks that a ratio has made LOST reports RUNNING again later.")
+            "This share of the tasks that a ratio has made LOST reports RUNNING again later.")
         {
             Whole = "lost tasks",
         },
@@ -106,8 +106,9 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
         var jobs = state == TaskState.Dropped ? "launches" : "jobs";
         return new(
             key, $"ratio of tasks that get TASK_{name}",
-            $"This ratio of the {jobs} gets TASK_{name}. The running services get it in the same "
-                + $"ratio, at once and every {DurationText.Format(ServiceDraws.DefaultInterval)}.")
+            $"This share of the {jobs} gets TASK_{name}. So does this share of the running "
+                + "services, at once and every "
+                + $"{DurationText.Format(ServiceDraws.DefaultInterval)}.")
         {
             State = state,
             ShortName = name,
@@ -117,7 +118,7 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
 
     private static RatioRow OfAgentFailure(string verb, string key, string effect) => new(
         key, $"ratio of agents that {verb} in each interval",
-        $"The ratio of the agents that {verb} in each interval. {effect}")
+        $"The share of the agents that {verb} in each interval. {effect}")
     {
         Interval = AgentInterval,
         Whole = "agents",
@@ -161,7 +162,7 @@ internal sealed record RatioRow(string Key, string Meaning, string Effect)
     [
         new("resources_lost",
             "ratio of free resources lost in each interval",
-            "This ratio of the free resources vanishes in each interval, for a while.")
+            "This share of the free resources vanishes in each interval, for a while.")
         {
             Interval = LossInterval,
             Whole = "free resources",

@@ -433,7 +433,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         var rows = _fitter.Fit(verdict with { Prefix = isNewest ? "" : Earlier }, height);
         if (entry.Run is null && rows[^1].Columns + Separator.Length < _fitter.Width)
         {
-            rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, Separator + entry.Title).Finish();
+            var title = Separator + entry.TitleAfterVerdict;
+            rows[^1] = new TextLine().Add(rows[^1]).Add(Tone.Dim, title).Finish();
         }
 
         return rows;

@@ -94,7 +94,8 @@ internal sealed class VerdictList
             ? other.Run?.Number == run.Number && !_earlier.Contains(entry)
             : other.Run is null && other.Story?.Id == entry.Story?.Id);
 
-    /// <summary>Such as <c>verdicts: 3 passed, 1 failed</c>; empty without a verdict.</summary>
+    /// <summary>Such as <c>verdicts: 3 passed, 1 failed, 2 pending</c>; empty without a verdict.
+    /// </summary>
     public ToneText Count(bool onlyWorst = false)
     {
         (CheckState State, string Word)[] words =
@@ -109,6 +110,12 @@ internal sealed class VerdictList
         {
             var head = line.Span.Length == 0 ? "verdicts: " : ", ";
             line.Add(Tone.Dim, head).Add(CheckText.ToneOf(state), $"{counts[state]:N0} {word}");
+        }
+
+        // An undo may reopen a story, whose pass would otherwise seem to be lost.
+        if (!onlyWorst && line.Columns > 0 && counts.TryGetValue(CheckState.Playing, out var open))
+        {
+            line.Add(Tone.Dim, ", ").Add(Tone.Changing, $"{open:N0} pending");
         }
 
         return line.Finish();

@@ -1,4 +1,5 @@
 using MesosMock.Protocol.V1;
+using MesosMock.Protocol.V1.Scheduler;
 
 namespace MesosMock.Console.Data;
 
@@ -60,9 +61,16 @@ internal sealed class MessageDigest(ConsoleSources sources)
         return _lines;
     }
 
-    /// <returns>Null for a message that is not from or to a framework.</returns>
+    /// <returns>Null for a message that is not from or to a framework, and for a heartbeat that no
+    /// fault has hit.</returns>
     private static TrafficRow? FindRow(TrafficRecord record, ClusterView view)
     {
+        if (record.Message is TrafficMessage.ToScheduler { Event.Type: EventType.Heartbeat }
+            && record.Interference is null)
+        {
+            return null;
+        }
+
         if (record.Message is TrafficMessage.OfScheduler or TrafficMessage.ToScheduler)
         {
             return new(record);

@@ -31,6 +31,12 @@ internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
         _ => CheckText.NameOf(Run.Entry),
     };
 
+    /// <summary>The title after a verdict. Beside "pending", a failure would seem to go on.
+    /// </summary>
+    public string TitleAfterVerdict => Story is { Repair: not null } && State == CheckState.Playing
+        ? $"ended: {Title}"
+        : Title;
+
     /// <summary>The entries of a cluster, the oldest first.</summary>
     public static StoryEntry[] ListAll(ClusterView view, IReadOnlyList<CheckRun> runs)
     {

@@ -14,6 +14,8 @@ internal sealed partial class NameCounts
     private const int LargestShown = 3;
     private const int SmallestShown = 2;
 
+    private static readonly char[] Digits = [.. "0123456789"];
+
     private readonly List<Group> _groups = [];
     private int _count;
 
@@ -24,6 +26,9 @@ internal sealed partial class NameCounts
             var shown = _groups.OrderByDescending(group => group.Count).ToList();
             if (shown.Count > LargestShown + SmallestShown)
             {
+                // The same tasks must get the same text in whatever order they come.
+                shown = [.. shown.OrderByDescending(group => group.Count)
+                    .ThenBy(group => group.Stem, StringComparer.Ordinal)];
                 shown = [.. shown[..LargestShown], .. shown[^SmallestShown..]];
             }
 
@@ -71,8 +76,17 @@ internal sealed partial class NameCounts
 
         public int Count { get; set; }
 
-        public string Text => (SharedName ?? stem) is { Length: > 0 } name
+        public string Text => Name is { Length: > 0 } name
             ? $"{Count:N0} {ShortNames.Of(name)}"
             : $"{Count:N0} tasks";
+
+        /// <summary>Beside <c>3 auth</c>, <c>1 db-7</c> would read as another kind of count. The
+        /// number of <c>ec2</c> is a part of its word.</summary>
+        private string Name => SharedName switch
+        {
+            null => stem,
+            var name when Count > 1 || stem is "" => name,
+            var name => name.TrimEnd(Digits) == stem ? name : stem,
+        };
     }
 }

@@ -22,11 +22,11 @@ public sealed class JobsTerminalTests
 
         await screen.PressAsync("V");
         await screen.WaitForAsync("each task finishes after");
-        await screen.PressAsync("2", "s", "Enter");
+        await screen.PressAsync("Tab", "2", "s", "Enter");
         await screen.WaitForMatchAsync(@"✓ jobs.*\n.*jobs: ");
         await screen.WaitForMatchAsync(@"job-([4-9]|\d\d)");
 
-        await screen.WaitForAsync("R fail %");
+        await screen.WaitForAsync("R ratio");
         await screen.PressAsync("R", "5", "0", "Enter");
         await screen.WaitForMatchAsync(@"✖ job-\S+ +FAILED");
         await screen.WaitForMatchAsync(@"◐ pending: so far \d+ tasks? hit, [1-9]\d* recovered");

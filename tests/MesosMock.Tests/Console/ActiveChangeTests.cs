@@ -18,7 +18,7 @@ public sealed class ActiveChangeTests
     [InlineData("master failover", "master failover, 0:04 left")]
     [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of tasks every 10s, 0:59 left")]
     [InlineData("ratio set agent_killed=0.01", "killing 1% of agents/min")]
-    [InlineData("ratio set delay_task_starting=9s", "tasks are STARTING after 9s")]
+    [InlineData("ratio set delay_task_starting=9s", "STAGING lasts 9s")]
     [InlineData("time pause", "‖ paused")]
     [InlineData("time speed 10", "10x")]
     [Trait(Tier.Name, Tier.Fast)]

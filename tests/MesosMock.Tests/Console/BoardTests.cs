@@ -11,7 +11,7 @@ public sealed class BoardTests
     [InlineData("f fail/drop task", "f d", "tasks force task(work-0.1) DROPPED")]
     [InlineData("c partition", "c", "agents partition agent(S0)")]
     [InlineData("K kill agent", "K y", "agents kill agent(S0)")]
-    [InlineData("R fail %", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s")]
+    [InlineData("R ratio", "R 3 0 Tab 5 s Enter", "ratio set task_failed=0.3 for 5s")]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_key_press_on_the_console_board_injects_a_failure_and_shows_the_recovery(
         string hint, string keys, string line)

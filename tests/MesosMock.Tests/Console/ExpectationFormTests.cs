@@ -21,7 +21,7 @@ public sealed class ExpectationFormTests
         var console = JobsConsoleTests.Start(new(Purpose: Purpose.Queue));
 
         var guessed = console.Press("V").Screen;
-        var stated = console.Press("Tab q u e u e Enter V").Screen;
+        var stated = console.Press("Tab Tab q u e u e Enter V").Screen;
 
         Assert.Matches(@"kind of framework +jobs \(guessed\)", guessed);
         Assert.Matches("kind of framework +queue +║", stated);
@@ -31,9 +31,9 @@ public sealed class ExpectationFormTests
     [Trait(Tier.Name, Tier.Verdicts)]
     public void The_form_sends_only_what_the_user_has_changed()
     {
-        var console = new PlayedConsole().Press("V Enter V Tab Tab 4 Tab Tab Tab 9 s Enter");
+        var console = new PlayedConsole().Press("V Enter V 9 s Tab Tab Tab 4 Enter");
 
-        Assert.Equal(["expect set replicas=4 timeout=9s"], console.Lines);
+        Assert.Equal(["expect set timeout=9s replicas=4"], console.Lines);
         Assert.Contains("3/4 services  1 missing", console.Screen);
         Assert.Equal(9, console.Run.Cluster.View.Options.Design.Timeout?.TotalSeconds);
         Assert.DoesNotContain("4 (guessed)", console.Press("V").Screen);
@@ -43,7 +43,7 @@ public sealed class ExpectationFormTests
     [Trait(Tier.Name, Tier.Verdicts)]
     public void The_form_states_whether_jobs_are_repeated_and_takes_that_back()
     {
-        const string Field = "V Tab Tab Tab Tab";
+        const string Field = "V Tab Tab Tab Tab Tab";
 
         var console = new PlayedConsole()
             .Press($"{Field} y e s Enter {Field} n o Enter {Field} Backspace Enter");
@@ -55,7 +55,7 @@ public sealed class ExpectationFormTests
     [Fact]
     public void A_wrong_value_in_the_form_is_explained_and_changes_nothing()
     {
-        var console = new PlayedConsole().Press("V 5 s Tab x Enter");
+        var console = new PlayedConsole().Press("V 5 s Tab Tab x Enter");
 
         Assert.Empty(console.Lines);
         Assert.Contains("kind of framework: \"x\" is unknown", console.Screen);
@@ -64,7 +64,7 @@ public sealed class ExpectationFormTests
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public void The_key_is_offered_after_ten_seconds_of_a_problem_and_opens_at_the_time_limit()
+    public void The_key_is_offered_after_ten_seconds_of_a_problem_and_shortens_the_time_limit()
     {
         const string Hint = "V to shorten the time limit";
         var console = new PlayedConsole(bug: Bug.IgnoresFailed).Press("f f");

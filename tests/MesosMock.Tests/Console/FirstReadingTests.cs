@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Console;
 public sealed class FirstReadingTests
 {
     private const string Bar =
-        " f fail/drop task  K kill agent  c partition  R fail %  u undo  ? help  q quit";
+        " f fail/drop task  K kill agent  c partition  R ratio  u undo  ? help  q quit";
 
     [Theory]
     [InlineData("1")]
@@ -35,7 +35,7 @@ public sealed class FirstReadingTests
 
     [Fact]
     public void A_wide_key_bar_has_the_longer_label() =>
-        Assert.Contains("R fail % of tasks  u", BarOf(new PlayedConsole(220, 30).Screen));
+        Assert.Contains("R failure ratio  u", BarOf(new PlayedConsole(220, 30).Screen));
 
     [Fact]
     public void A_key_has_one_order_in_all_panes()

@@ -30,7 +30,7 @@ public sealed class FirstScreenTests
         var explained = console.Press("6").Screen;
         var stepped = console.Press("Shift-Right").Wait(1).Screen;
 
-        Assert.Contains("This ratio of the jobs gets TASK_FAILED.", explained);
+        Assert.Contains("This share of the jobs gets TASK_FAILED.", explained);
         Assert.Matches(@"(?s)1 Board ─.*✖ web-\d.*tasks get FAILED +10%.*fail 10% of", stepped);
     }
 

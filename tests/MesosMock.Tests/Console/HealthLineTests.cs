@@ -21,7 +21,7 @@ public sealed class HealthLineTests
 
         console.Run.Act("expect set timeout=20s", 0);
 
-        Assert.Contains("3/3 services  20 s to recover from a failure", console.Wait(0).Screen);
+        Assert.Contains("3/3 services  time limit 20 s", console.Wait(0).Screen);
     }
 
     [Fact]

@@ -60,6 +60,20 @@ public sealed class MessageDigestTests
     }
 
     [Fact]
+    public void A_heartbeat_takes_no_line()
+    {
+        _traffic.Add(new()
+        {
+            Message = new TrafficMessage.ToScheduler(new Event { Type = EventType.Heartbeat }),
+        });
+
+        var screen = Start(120, 35).Screen;
+
+        Assert.Contains("ACKNOWLEDGE", screen);
+        Assert.DoesNotContain("HEARTBEAT", screen);
+    }
+
+    [Fact]
     public void A_peers_escape_sequence_stays_text()
     {
         AddUpdate("web\u001b[2J\nx");

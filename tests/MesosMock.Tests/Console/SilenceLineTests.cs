@@ -173,14 +173,14 @@ public sealed class SilenceLineTests
     [Fact]
     public void The_form_turns_the_limits_off_and_the_top_line_says_so_also_after_heal_all()
     {
-        var console = new PlayedConsole().Press("V Tab Tab Tab Tab Tab n e v e r Enter !");
+        var console = new PlayedConsole().Press("V n e v e r Enter !");
         console.Run.Act("ratio set task_failed=0.1 task_lost=0.1 --every never", 0);
 
         var lines = console.Wait(1).Screen.Split('\n');
 
         Assert.Contains("no time limit", lines[0]);
         Assert.Contains(lines, line => line.Contains("3/3 services  no time limit"));
-        Assert.Matches("must recover within +never +║", console.Press("V").Screen);
+        Assert.Matches("time limit to recover +never +║", console.Press("V").Screen);
     }
 
     [Theory]

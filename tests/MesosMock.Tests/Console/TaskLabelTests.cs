@@ -47,6 +47,8 @@ public sealed class TaskLabelTests : IDisposable
     [InlineData("web-37 web-81 web-9 web12", "4 web")]
     [InlineData("web-v1 web-v1 web-v2 ec2", "2 web-v1, 1 web-v2, 1 ec2")]
     [InlineData("1 2 3 4", "4 tasks")]
+    [InlineData("auth-1 auth-2 auth-3 db-7", "3 auth, 1 db")]
+    [InlineData("f f odd e e d d c c b b b a a a", "3 a, 3 b, 2 c, 2 f, 1 odd and 4 more")]
     [InlineData("a a a b b b c c d d e e odd f f", "3 a, 3 b, 2 c, 2 f, 1 odd and 4 more")]
     public void A_long_list_counts_tasks_by_name_and_keeps_the_odd_one(string names, string list)
     {

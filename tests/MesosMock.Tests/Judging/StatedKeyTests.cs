@@ -21,8 +21,8 @@ public sealed class StatedKeyTests
 
         Assert.Equal(keys, ExpectationKey.All.Select(key => key.Name).Order());
 
-        // The first field is the run time, whose help names no key.
-        var named = form.Fields.Skip(1).Select(field => field.Help.Split("config key: ")[^1]);
+        // The help of the run time names no key.
+        var named = form.Fields.SelectMany(field => field.Help.Split("config key: ").Skip(1));
         Assert.Equal(keys, named.Append(RunTimes.Key).Order());
     }
 

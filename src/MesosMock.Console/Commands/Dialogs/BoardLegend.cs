@@ -9,21 +9,21 @@ internal static class BoardLegend
     [
         RowOf("tasks", Mark(Tone.Running, "running"), Mark(Tone.Changing, "starting"),
             Mark(Tone.Away, "ended"), Mark(Tone.Failed, "failed"), Mark(Tone.Lost, "lost"),
-            Mark(Tone.Unreachable, "unreachable")),
-        RowOf("", (Tone.Lost, "2", "runs twice"), (Tone.Accent, "$", "runs its real command"),
-            (Tone.Dim, "+3", "more tasks"), (Tone.Title, "▸ ▲", "cursor")),
+            (Tone.Lost, "2", "runs twice")),
+        RowOf("", Mark(Tone.Unreachable, "unreachable, agent down or away"),
+            (Tone.Accent, "$", "real process"), (Tone.Dim, "+3", "more tasks")),
         RowOf("agents", (Tone.Running, "■■·· ▃▅▇", "CPUs in use"), (Tone.Dim, "·", "no task"),
             (Tone.Accent, "◇", "offer"), Mark(Tone.Lost, "a task failed or lost")),
         RowOf("", (Tone.Unreachable, $"{ThemeMarks.Unreachable}░", "partitioned"),
             Mark(Tone.Failed, "killed"), Mark(Tone.Changing, "reregistering"),
-            Mark(Tone.Away, "inactive"), (Tone.Lost, "▒", "shortage")),
+            Mark(Tone.Away, "inactive"), (Tone.Lost, AgentLoad.TakenSign, "shortage")),
         RowOf("history", (Tone.Running, "━ ⣿", "running services"), (Tone.Dim, "╌", "expected"),
             (Tone.Failed, "▆", "tasks hit"), (Tone.Accent, "▼", "your action")),
         RowOf("verdicts", (Tone.Running, "✓", "pass"), Mark(Tone.Lost, "weak: passed, with a flaw"),
             Mark(Tone.Failed, "fail"), Mark(Tone.Unreachable, "unclear"),
             Mark(Tone.Changing, "pending")),
         RowOf("effects", (Tone.Dim, "→", "caused by your action"),
-            (Tone.Dim, "·", "happened after it")),
+            (Tone.Dim, "·", "happened after it"), (Tone.Title, "▸ ▲", "cursor")),
     ];
 
     private static (Tone, string, string) Mark(Tone tone, string meaning) =>

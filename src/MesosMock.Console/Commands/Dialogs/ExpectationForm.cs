@@ -11,6 +11,7 @@ internal static class ExpectationForm
     private const string Yes = "yes";
     private const string No = "no";
     private const string NotStated = "not set";
+    private const string NoCondition = $"{NotStated}, e.g. count(task(state=RUNNING)) >= 3";
 
     public static void Open(ConsoleContext context)
     {
@@ -33,12 +34,7 @@ internal static class ExpectationForm
             fields.Add(new("save to the file", "yes also writes the changes into it", No));
         }
 
-        var offered =
-            ExpectationKeys.HasLastingProblem(context) ? FrameworkDesign.TimeoutKey : null;
-        context.Open(new Form(Title, fields, texts => Send(rows, texts, context))
-        {
-            First = Math.Max(0, Array.FindIndex(rows, row => row.Key == offered)),
-        });
+        context.Open(new Form(Title, fields, texts => Send(rows, texts, context)));
     }
 
     /// <summary>A verdict may name a key of <c>[framework]</c>, so the help does, too.</summary>
@@ -56,7 +52,7 @@ internal static class ExpectationForm
         {
             (true, true) => "by default, tasks are ended after",
             (true, false) => "tasks are ended after",
-            (false, true) => "by default, jobs finish after",
+            (false, true) => "default run time of jobs",
             (false, false) => "each task finishes after",
         };
         var statedLimit = stated.FindStatedTimeout();
@@ -69,8 +65,15 @@ internal static class ExpectationForm
             runTimeHelp += "; the configuration gives some tasks their own time";
         }
 
+        // The form opens on its first field. A value that was meant for another one does the least
+        // harm as a time limit.
         return
         [
+            new(FrameworkDesign.TimeoutKey, new(
+                "time limit to recover",
+                "such as 10s, or never for a debugger; a recovery that needs more than a quarter "
+                    + "of it is weak",
+                Mark(limit, statedLimit is not null, Default))),
             new(RunTimes.Key, new(label, runTimeHelp, RunTimes.Format(runTime))),
             new(FrameworkDesign.KindKey, new(
                 "kind of framework",
@@ -88,19 +91,15 @@ internal static class ExpectationForm
                 "may rerun finished jobs",
                 "yes if a finished job may run again, else no; if empty, its story asks",
                 WordOf(stated.RepeatsJobs, unstated: NotStated))),
-            new(FrameworkDesign.TimeoutKey, new(
-                "must recover within",
-                "such as 10s (weak above a quarter of it), or never for a debugger",
-                Mark(limit, statedLimit is not null, Default))),
         ];
     }
 
     private static Row[] FurtherRowsOf(FrameworkDesign stated) =>
     [
         new(FrameworkDesign.HealthyKey, new(
-            "healthy when (expression)",
-            "such as count(task(state=RUNNING)) >= 3, or count(task(healthy=true)) >= 3",
-            stated.Healthy ?? NotStated)),
+            "own condition of health",
+            "what must hold for a recovery, such as count(task(healthy=true)) >= 3",
+            stated.Healthy ?? NoCondition)),
         new(FrameworkDesign.ReplacesHealthyTasksKey, new(
             "may replace healthy tasks",
             "yes if it kills or copies running tasks by design, as in an upgrade",
@@ -110,7 +109,7 @@ internal static class ExpectationForm
             "how long it waits before it replaces an unreachable task, such as 5m",
             stated.UnreachableWait is { } wait ? DurationText.Format(wait) : NotStated)),
         new(FrameworkDesign.GangSizeKey, new(
-            "tasks restarted per failure",
+            "tasks that restart together",
             "how many tasks it restarts when one fails, including that one",
             stated.GangSize is { } size ? $"{size}" : NotStated)),
         new(FrameworkDesign.CalmTimeKey, new(

@@ -13,15 +13,6 @@ internal static class ExpectationKeys
     public static KeyBinding Create() =>
         new(Name, "V", "shows what the mock expects, and changes it", ExpectationForm.Open);
 
-    /// <summary>Whether the newest story, or that of a replay, only waits for its time limit,
-    /// or for ever without one.</summary>
-    public static bool HasLastingProblem(ConsoleContext context) =>
-        context.View is { StoriesByLastAction: [.., var story] } view
-        && story is { IsDisturbed: true, OpenProblem: { } problem }
-        && problem.Length >= LongProblem * view.Clock.Speed
-        && (story.TimeLeft > LongProblem
-            || (view.Options.Design.HasNoTimeLimit && story.Verdict == Verdict.Open));
-
     /// <summary>Whether a framework's line offers to turn the time limits off.</summary>
     public static bool OffersLimitsOff(ConsoleContext context) =>
         !context.IsReadOnly && context.View is { } view
@@ -66,8 +57,18 @@ internal static class ExpectationKeys
         var newest = view.StoriesByLastAction is [.., var story] ? story : null;
         var lacksRunTime = view.FindExpectation() is { LacksRunTime: true }
             && newest?.Outcome is not (StoryOutcome.Failed or StoryOutcome.Disturbed);
+        var keys = $"{context.KeyOf(Name, context.Everywhere)} Tab";
         return lacksRunTime && context.Checks.Current is null
-            ? context.Hints.Offer((Name, "to let the tasks finish; now they run for ever"))
+            ? KeyHints.Instruct((keys, "to let the tasks finish; now they run for ever"))
             : null;
     }
+
+    /// <summary>Whether the newest story, or that of a replay, only waits for its time limit,
+    /// or for ever without one.</summary>
+    private static bool HasLastingProblem(ConsoleContext context) =>
+        context.View is { StoriesByLastAction: [.., var story] } view
+        && story is { IsDisturbed: true, OpenProblem: { } problem }
+        && problem.Length >= LongProblem * view.Clock.Speed
+        && (story.TimeLeft > LongProblem
+            || (view.Options.Design.HasNoTimeLimit && story.Verdict == Verdict.Open));
 }

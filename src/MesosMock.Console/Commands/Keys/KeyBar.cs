@@ -22,7 +22,7 @@ internal static class KeyBar
         new("force", "fail/drop task"),
         new("kill", "kill agent"),
         new("cut-off", "partition"),
-        new("ratio", "fail %") { LongLabel = "fail % of tasks" },
+        new("ratio", "ratio") { LongLabel = "failure ratio" },
         new(GlobalKeys.Undo, "undo"),
         new("master", "master failover") { MenuLetter = 'f' },
         new("rescind", "rescind offer"),

@@ -83,6 +83,7 @@ internal static class HealthText
         // The user's condition need not ask for any number, so 2/2 would claim too much.
         { IsHealthStated: true } when health.Running == health.Expected =>
             Counts.Of(health.Running, "service"),
+        { Expected: 0 } => Counts.Of(health.Running, "service"),
         _ => $"{health.Running:N0}/{health.Expected:N0} services",
     };
 
@@ -155,7 +156,7 @@ internal static class HealthText
         }
         else if (design.Timeout is { } limit)
         {
-            parts.Add($"{SpanText.Exact(limit)} to recover from a failure");
+            parts.Add($"time limit {SpanText.Exact(limit)}");
         }
 
         return string.Join(", ", parts);
@@ -208,8 +209,7 @@ internal static class HealthText
                 $"{tasks} missing",
             ProblemKind.WorkMissing => $"{problem.Lack:N0} missing",
             ProblemKind.WorkTwice or ProblemKind.HealthyTaskCopied => DescribeCopies(copies, tasks),
-            ProblemKind.TooManyTasks or ProblemKind.AppGrown =>
-                $"{problem.Found - problem.Expected:N0} too many",
+            ProblemKind.TooManyTasks or ProblemKind.AppGrown => DescribeSurplus(problem),
             ProblemKind.HealthyTaskKilled => $"killed a healthy task: {tasks}",
             ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} unhealthy",
             ProblemKind.TaskUnhealthy => $"{problem.Found:N0} tasks unhealthy",
@@ -217,6 +217,13 @@ internal static class HealthText
             ProblemKind.TaskStarting or ProblemKind.TaskChanging => $"{tasks} {state}",
             _ => problem.Text,
         };
+    }
+
+    /// <summary>The count before it is of all apps, so a surplus of one app names that.</summary>
+    private static string DescribeSurplus(Problem problem)
+    {
+        var surplus = $"{problem.Found - problem.Expected:N0} too many";
+        return problem.Detail is "" ? surplus : $"{problem.Detail} has {surplus}";
     }
 
     private static string DescribeCopies(IReadOnlyList<TaskCopy> copies, string ids)
