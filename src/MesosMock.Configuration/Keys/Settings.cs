@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Views;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Configuration.Keys;
@@ -100,6 +101,12 @@ internal sealed record ConsoleSettings
 
     /// <summary>Key bindings: the command or action that each keyboard key runs.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Keys { get; init; } = [];
+
+    /// <summary>The talk of <c>--script</c>; null without one.</summary>
+    public TalkScript? Script { get; init; }
+
+    /// <inheritdoc cref="Rehearsal.ClusterOptions"/>
+    public IReadOnlyList<string> ClusterOptions { get; init; } = [];
 
     /// <summary>Whether to draw ASCII only. Flag <c>--ascii</c>.</summary>
     public bool IsAscii { get; init; }

@@ -39,6 +39,8 @@ internal sealed class ConsoleApp
 
     public ConsoleCommands Commands { get; }
 
+    public Talk Talk => field ??= new(this);
+
     /// <summary>The key bindings of the focused pane, and then those shared by all panes.</summary>
     public IReadOnlyList<KeyBinding> Bindings => BindingsOf(Pane);
 
@@ -58,6 +60,7 @@ internal sealed class ConsoleApp
         successor.Context.IsReadOnly = Context.IsReadOnly;
         successor.Context.Verdicts = Context.Verdicts;
         successor.Context.Tried = Context.Tried;
+        successor.Talk.Continue(Talk);
         foreach (var line in Context.LogLines)
         {
             successor.Context.Log(line);
@@ -135,7 +138,8 @@ internal sealed class ConsoleApp
             _bindings[pane] = bindings;
         }
 
-        return bindings;
+        // The key of a talk comes first, since a step may show a list.
+        return Talk.Script is null ? bindings : [Talk.Key, .. bindings];
     }
 
     /// <summary>Runs a binding by its name, as a click does.</summary>
@@ -197,6 +201,8 @@ internal sealed class ConsoleApp
         Context.Experiments.Update(view);
         Context.Status.Update(view);
         BreakKeys.Follow(Context);
+        Context.Rehearsal.Follow(Pane);
+        Talk.Update(view);
         return Deck.Update(view);
     }
 
@@ -218,6 +224,8 @@ internal sealed class ConsoleApp
                 Context.Refuse(reply.Body);
                 break;
         }
+
+        Talk.OnReply(act, reply);
     }
 
     public void CompleteWrite(Intent.Write write, string place) =>

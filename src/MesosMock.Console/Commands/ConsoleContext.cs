@@ -56,6 +56,8 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>It outlives the cluster, since a replay replaces that.</summary>
     public VerdictList Verdicts { get; set; } = new();
 
+    public RehearsalLog Rehearsal => field ??= new(this);
+
     public ConsoleSources Sources { get; } = new() { Time = time };
 
     public IReadOnlyList<KeyBinding> Everywhere { get; set; } = [];

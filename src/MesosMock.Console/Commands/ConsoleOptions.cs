@@ -54,6 +54,12 @@ internal sealed record ConsoleFacts
     /// files, which the start should not wait for.</summary>
     public Func<IReadOnlyList<CheckFailure>> ListFailures { get; init; } = () => [];
 
+    /// <summary>The talk of <c>--script</c>; null without one.</summary>
+    public TalkScript? Script { get; init; }
+
+    /// <inheritdoc cref="Rehearsal.ClusterOptions"/>
+    public IReadOnlyList<string> ClusterOptions { get; init; } = [];
+
     public bool HasClassicKeys { get; init; }
 
     /// <summary>Configured key bindings: the command or action that each keyboard key

@@ -7,6 +7,11 @@ internal static class ScenarioExport
 
     private const string OneStory = "this one";
     private const string WholeRun = "all";
+    private const string AsTest = "test";
+    private const string AsTalk = "talk";
+
+    private static readonly FormField KindField = new(
+        "export as", $"{AsTest}, or {AsTalk}: all actions and panes, for --script", AsTest);
 
     public static readonly (string Name, string Text) Hint =
         (GlobalKeys.Export, "to export it as a test");
@@ -24,7 +29,7 @@ internal static class ScenarioExport
                 context.Open(FormOf(marked, context));
                 break;
             case ["export", var path]:
-                Send(Unquote(path), marked, story: null, context);
+                Send(Unquote(path), AsTest, marked, story: null, context);
                 break;
             default:
                 context.Refuse($"allowed here: {Command} FILE");
@@ -43,14 +48,15 @@ internal static class ScenarioExport
         var scope = marked.Count > 0 ? "the marked" : "all";
         return new Form(
             $"export {scope} actions as a test",
-            [CreateFileField()],
-            texts => Send(texts[0], marked, story: null, context));
+            [CreateFileField(), KindField],
+            texts => Send(texts[0], texts[1], marked, story: null, context));
     }
 
     public static Form FormOf(StoryChoice story, ConsoleContext context)
     {
         var help = $"{OneStory}, or {WholeRun} for every failure so far";
-        FormField[] fields = [CreateFileField(), new("failures to export", help, OneStory)];
+        FormField[] fields =
+            [CreateFileField(), new("failures to export", help, OneStory), KindField];
         return new Form($"export as a test: {story.Title}", fields, texts =>
         {
             var scope = texts[1].ToLowerInvariant();
@@ -61,7 +67,7 @@ internal static class ScenarioExport
             }
 
             long? number = scope == WholeRun ? null : story.Sequence;
-            Send(texts[0], marked: new HashSet<long>(), number, context);
+            Send(texts[0], texts[2], marked: new HashSet<long>(), number, context);
         });
     }
 
@@ -89,7 +95,7 @@ internal static class ScenarioExport
         .First(name => !Path.Exists(name));
 
     private static void Send(
-        string path, IReadOnlySet<long> marked, long? story, ConsoleContext context)
+        string path, string kind, IReadOnlySet<long> marked, long? story, ConsoleContext context)
     {
         if (context.View is not { } view || context.Sources.Journal is not { } journal)
         {
@@ -99,10 +105,19 @@ internal static class ScenarioExport
         {
             context.Refuse("the name of the file is missing");
         }
-        else
+        else if (kind.Equals(AsTalk, StringComparison.OrdinalIgnoreCase))
+        {
+            var source = new ScenarioSource(path, view, journal, Marked: new HashSet<long>());
+            context.Send(new Intent.Export(source with { Rehearsal = context.Rehearsal.Finish() }));
+        }
+        else if (kind.Equals(AsTest, StringComparison.OrdinalIgnoreCase))
         {
             var source = new ScenarioSource(path, view, journal, marked) { Story = story };
             context.Send(new Intent.Export(source));
+        }
+        else
+        {
+            context.Refuse($"{KindField.Name}: type \"{AsTest}\" or \"{AsTalk}\"");
         }
     }
 }

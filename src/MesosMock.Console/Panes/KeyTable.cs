@@ -17,6 +17,7 @@ internal static class KeyTable
         [
             ("everywhere", app.Context.Everywhere),
             .. app.Deck.Panes.Select(pane => (pane.Title, pane.Bindings)),
+            ("in a talk", [app.Talk.Key]),
             ("a page", new DescriptionPage("").Bindings),
             ("a message", new MessagePage(row, conversation: [], app.Context).Bindings),
             ("held messages", new HeldMessagePage(app.Context).Bindings),

@@ -26,8 +26,11 @@ internal sealed class MainWindow : Runnable
     private readonly LineView _tabs;
     private readonly LineView _keys;
     private readonly LineView _echo;
+    private readonly TalkLines _talk;
+    private readonly LineView _caption;
+    private readonly LineView _nextStep;
     private readonly FieldView _filter;
-    private int _echoRows;
+    private (int Caption, int Echo, int NextStep) _rows;
 
     public MainWindow(ConsoleApp app, Func<Look> look, Action<TextLine> figures)
     {
@@ -58,15 +61,25 @@ internal sealed class MainWindow : Runnable
             Y = Pos.AnchorEnd(1),
         };
         _echo = new LineView(look, _header.WriteEcho, (x, _) => _header.ClickEcho(x));
+        _talk = new(app, ToneDrawing.Wrap);
+        _caption = new LineView(look, (y, line) => _talk.WriteCaption(y, _rows.Caption, line))
+        {
+            Y = HeaderRows,
+        };
+        _nextStep = new LineView(
+            look, (_, line) => _talk.WriteNext(line), (_, _) => app.Run(Talk.KeyName))
+        {
+            Y = Pos.AnchorEnd(KeyBarRows + 1),
+        };
         _filter = new FieldView
         {
             X = 2,
-            Y = Pos.AnchorEnd(2),
             Width = Dim.Fill(),
             Visible = false,
         };
         _filter.TextChanged += (_, _) => _app.TypeFilter(_filter.Text);
         Add([_status, _tabs, _keys, _board, .. _lists.Values, _stories, _echo, _filter]);
+        Add(_caption, _nextStep);
     }
 
     private bool IsTiny => Frame.Width < WidthMin || Frame.Height < HeightMin;
@@ -79,19 +92,17 @@ internal sealed class MainWindow : Runnable
         var height = Frame.Height;
         var rowsMax = Math.Clamp(height / 5, 1, NoteRowsMax);
         var wanted = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
-        var bodyHeight = Math.Max(0, height - HeaderRows - EchoRows - KeyBarRows);
-        var body = new Rectangle(0, HeaderRows, width, bodyHeight);
+        var captionRows = _talk.CountCaptionRows(width, height);
+        var top = HeaderRows + captionRows;
+        var bodyHeight = Math.Max(0, height - top - EchoRows - _talk.NextRows - KeyBarRows);
+        var body = new Rectangle(0, top, width, bodyHeight);
         var rows = EchoRows
             + _app.Deck.Arrange(body, wanted - EchoRows, _app.Context.View, _panel.HasOlderFailure);
         ShowPanes(IsTiny ? default : _app.Deck.Layout);
         ShowFilter(look);
-        if (_echoRows != rows)
-        {
-            _echoRows = rows;
-            _echo.Y = Pos.AnchorEnd(rows + 1);
-            _echo.Height = rows;
-        }
-
+        PlaceLines((captionRows, rows, _talk.NextRows));
+        _caption.Visible = !IsTiny && _rows.Caption > 0;
+        _nextStep.Visible = !IsTiny && _rows.NextStep > 0;
         _tabs.Visible = !IsTiny;
         _keys.Visible = !IsTiny;
         _echo.Visible = !IsTiny;
@@ -99,6 +110,11 @@ internal sealed class MainWindow : Runnable
         _tabs.Refresh();
         _keys.Refresh();
         _echo.Refresh();
+        if (_nextStep.Visible)
+        {
+            _caption.Refresh();
+            _nextStep.Refresh();
+        }
     }
 
     public void RedrawAll()
@@ -112,6 +128,21 @@ internal sealed class MainWindow : Runnable
 
     /// <summary>Skips the clearing while lines and panes cover the whole window.</summary>
     protected override bool OnClearingViewport() => !IsTiny;
+
+    private void PlaceLines((int Caption, int Echo, int NextStep) rows)
+    {
+        if (_rows == rows)
+        {
+            return;
+        }
+
+        _rows = rows;
+        var below = rows.NextStep + KeyBarRows;
+        _caption.Height = rows.Caption;
+        _echo.Y = Pos.AnchorEnd(rows.Echo + below);
+        _echo.Height = rows.Echo;
+        _filter.Y = Pos.AnchorEnd(EchoRows + below);
+    }
 
     private void ShowPanes(ScreenLayout layout)
     {

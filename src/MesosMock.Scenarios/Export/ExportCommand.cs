@@ -8,8 +8,7 @@ internal static class ExportCommand
     public static string LineOf(ScenarioSource source, bool isAboutWeakness)
     {
         var view = source.View;
-        var path = source.Path.StartsWith('-') ? $"./{source.Path}" : source.Path;
-        List<string> words = [.. OwnProgram.Printed, "scenario", "run", path];
+        List<string> words = [.. OwnProgram.Printed, "scenario", "run", PathOf(source)];
         if (isAboutWeakness)
         {
             words.AddRange(["--fail-on", "warning"]);
@@ -20,6 +19,24 @@ internal static class ExportCommand
             ? process.Command
             : $"{UnknownCommand} '{{url}}'";
         return $"{Shell.Current.LineOf(words)} -- {framework}";
+    }
+
+    /// <summary>The command that gives an exported talk.</summary>
+    public static string LineOfTalk(ScenarioSource source, Rehearsal rehearsal)
+    {
+        var view = source.View;
+        var line = Shell.Current.LineOf(
+        [
+            .. OwnProgram.Printed,
+            .. rehearsal.IsDemo ? ["demo"] : Array.Empty<string>(),
+            .. rehearsal.ClusterOptions,
+            "--script",
+            PathOf(source),
+            .. view.Options.Rerun?.Words ?? InferOptions(view),
+        ]);
+        return view.Scheduler is { IsWithheld: false } process && !rehearsal.IsDemo
+            ? $"{line} -- {process.Command}"
+            : line;
     }
 
     /// <summary>The sentences that say what the user must add to the command or the file.</summary>
@@ -44,6 +61,10 @@ internal static class ExportCommand
 
         return notes;
     }
+
+    /// <summary>A name must read neither as an option, nor as the built-in talk.</summary>
+    private static string PathOf(ScenarioSource source) =>
+        source.Path is ['-', ..] or TalkScript.BuiltIn ? $"./{source.Path}" : source.Path;
 
     /// <summary>The options of a mock that does not send them.</summary>
     private static List<string> InferOptions(ClusterView view)

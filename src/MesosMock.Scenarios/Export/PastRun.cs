@@ -153,4 +153,20 @@ internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, Actio
 
     /// <summary>What followed that failure; null unless it is the last of its source.</summary>
     public ActionStory? Story { get; init; }
+
+    /// <returns>The earlier action that this one undoes; null for none of them.</returns>
+    public DoneAction? FindUndone(List<DoneAction> earlier)
+    {
+        if (Parsed.Action is not UndoAction)
+        {
+            return null;
+        }
+
+        if (Parsed.Arguments.Text("seq") is { } number)
+        {
+            return earlier.FindLast(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
+        }
+
+        return earlier.FindLast(done => done.Line == Facts.UndoneLine);
+    }
 }

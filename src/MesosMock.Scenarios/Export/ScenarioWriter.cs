@@ -14,6 +14,11 @@ internal static class ScenarioWriter
     /// <returns>The text, or why there is none.</returns>
     public static (ScenarioText? Scenario, string Problem) Write(ScenarioSource source)
     {
+        if (source.Rehearsal is { } rehearsal)
+        {
+            return TalkWriter.Write(source, rehearsal);
+        }
+
         if (source.Story is not { } number)
         {
             return Write(source, ExportScope.Of(source.Marked, source.View), title: null);

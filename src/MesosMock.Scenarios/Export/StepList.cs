@@ -171,7 +171,7 @@ internal sealed class StepList
             return;
         }
 
-        var undone = FindUndone(action);
+        var undone = action.FindUndone(_undoable);
         if (undone is null)
         {
             _undoable.Add(action);
@@ -411,21 +411,6 @@ internal sealed class StepList
         target.Id ??= AllocateId(target.Action);
         step.Line = $"undo {{{target.Id}}}";
         return null;
-    }
-
-    private DoneAction? FindUndone(DoneAction action)
-    {
-        if (action.Parsed.Action is not UndoAction)
-        {
-            return null;
-        }
-
-        if (action.Parsed.Arguments.Text("seq") is { } number)
-        {
-            return _undoable.FindLast(done => $"{done.Entry.Sequence}" == number.TrimStart('0'));
-        }
-
-        return _undoable.FindLast(done => done.Line == action.Facts.UndoneLine);
     }
 
     /// <summary>The number of the fault rule that an action has added; null for none.</summary>

@@ -62,6 +62,9 @@ internal enum Verb
     Repeat,
     Crash,
 
+    /// <summary>A step with only the keys of a talk. A test does not have it.</summary>
+    Show,
+
     /// <summary>A step that only lets <see cref="Step.After"/> pass. Built-in checks have it;
     /// scenario files do not.</summary>
     Sleep,
@@ -94,6 +97,9 @@ internal sealed record Step(Verb Verb)
 
     /// <summary>The action lines of a step's <c>do</c> or <c>trigger</c>.</summary>
     public IReadOnlyList<string> Lines { get; init; } = [];
+
+    /// <summary>The step's <c>say</c>, <c>pane</c> and <c>bug</c>; null without them.</summary>
+    public TalkStep? Shown { get; init; }
 
     /// <summary>The expression of the step's verb or of <c>when</c>; null for none.</summary>
     public string? Expression { get; init; }

@@ -12,6 +12,9 @@ internal sealed class ScenarioFile(string path, TomlDocument document)
     /// <summary>The names that steps have defined so far, with <c>id</c> or <c>let</c>.</summary>
     public HashSet<string> Names { get; } = [];
 
+    /// <summary>The steps that a test has left out, since only a talk plays them.</summary>
+    public List<Step> ShownOnly { get; } = [];
+
     public IEnumerable<string> FindNamesWithoutValue(string text) =>
         Template.NamesIn(text).Where(name => !Variables.ContainsKey(name));
 

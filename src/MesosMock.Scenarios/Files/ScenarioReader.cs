@@ -10,6 +10,7 @@ internal static class ScenarioReader
     public const string FrameworkNameKey = "framework_name";
 
     private const string SeedKey = "seed";
+    private const string CapabilitiesKey = "emulation.task_state.follow_capabilities";
     private const int AnyFreePort = 0;
 
     public static readonly TimeSpan TimeoutDefault = TimeSpan.FromMinutes(10);
@@ -44,6 +45,10 @@ internal static class ScenarioReader
         "ip", "port", "hostname", "agent_port", "log.file", "journal.file", "control.ip",
         "control.port", "control.hosts", "master.ports", "master.zk", "tls.authority_file",
     ];
+
+    /// <summary>The configuration keys that each scenario sets, also without a cluster of its own.
+    /// </summary>
+    public static IReadOnlyList<string> OwnKeys { get; } = [SeedKey, CapabilitiesKey];
 
     /// <summary>Reads a scenario file.</summary>
     /// <param name="path">The file.</param>
@@ -108,8 +113,13 @@ internal static class ScenarioReader
             file,
             hasLinter: cluster.Settings?.Server.Lint.IsEnabled ?? true,
             isLearned: overrides.IsLearned || job is not null,
-            design);
+            design)
+        { Talk = overrides.Talk };
         var steps = stepReader.ReadAll(root);
+        if (steps is [] && file is { ShownOnly: not [], Problems: [] })
+        {
+            root.Report("step", "all steps are for a talk; open the file with --script");
+        }
 
         string[] problems = [.. file.Problems, .. cluster.Problems, .. designReport.Problems];
         Scenario? scenario = null;
@@ -136,7 +146,8 @@ internal static class ScenarioReader
             designReport.Rows.Where(row => row.Source != ConfigurationRow.DefaultSource);
         return new LoadedScenario(scenario, problems)
         {
-            Warnings = [.. cluster.Warnings, .. WarnOfIgnored(cluster.Rows)],
+            Warnings = [.. cluster.Warnings, .. WarnOfIgnored(cluster.Rows), .. WarnOfBugs(file)],
+            OwnSeed = root.Find(SeedKey) is null ? null : (long?)cluster.Settings?.Cluster.Seed,
             Variables = file.Variables.Keys,
             Rows = [.. ownDesign.UnionBy(cluster.Rows, row => row.Path)],
         };
@@ -179,6 +190,13 @@ internal static class ScenarioReader
         where IgnoredKeys.Contains(row.Path) && row.Source != ConfigurationRow.DefaultSource
         select $"{row.Source}: {row.Path} is ignored: the mock of a scenario listens on a free "
             + "port of 127.0.0.1 and writes no file";
+
+    /// <summary>Without its bug, the test would pass, and seem to have met it.</summary>
+    private static IEnumerable<string> WarnOfBugs(ScenarioFile file) =>
+        from step in file.ShownOnly
+        where step.Shown is { Bug: not (null or TalkStep.NoBug) }
+        select $"{file.FileName}:{step.Line}: step {step.Number}: bug is ignored: only --script "
+            + "plants it; in a test, give --bug to demo-framework";
 
     private static void ReadVariables(
         ScenarioFile file, TomlTable root, ScenarioOverrides overrides)
@@ -314,7 +332,6 @@ internal static class ScenarioReader
         {
             IsFallback = seed is null,
         };
-        const string CapabilitiesKey = "emulation.task_state.follow_capabilities";
         var capabilitiesFlag = new FlagValue(CapabilitiesKey, path, "true", IsNumber: false)
         {
             IsFallback = true,
@@ -356,6 +373,9 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
     /// <summary>Whether the framework's healthy state has already been learned.</summary>
     public bool IsLearned { get; init; }
 
+    /// <summary>The panes and bugs for a talk; null if the file is read as a test.</summary>
+    public TalkNames? Talk { get; init; }
+
     /// <summary>The file of <c>--config</c>, which replaces the scenario's cluster; or null.
     /// </summary>
     public string? ConfigFile { get; init; }
@@ -374,6 +394,9 @@ internal sealed record ScenarioOverrides(IReadOnlyDictionary<string, string> Var
 internal sealed record LoadedScenario(Scenario? Scenario, IReadOnlyList<string> Problems)
 {
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>The seed; null unless the file has the key.</summary>
+    public long? OwnSeed { get; init; }
 
     /// <summary>The keys of the scenario's cluster and framework.</summary>
     public IReadOnlyList<ConfigurationRow> Rows { get; init; } = [];

@@ -29,7 +29,7 @@ internal sealed class StepReader(
         ("do",
         [
             "when", "every", "times", "within", "down", "optional", TogetherKey, PlacementKey,
-            .. ForExpressions,
+            .. ForExpressions, ShownKeys.Say, ShownKeys.Pane,
         ]),
         ("wait", ["within", "hold", .. ForExpressions]),
         ("need", ["within", .. ForExpressions]),
@@ -46,7 +46,7 @@ internal sealed class StepReader(
     [
         .. VerbNames,
         .. ForAll,
-        .. Verbs.SelectMany(form => form.Keys).Distinct(),
+        .. Verbs.SelectMany(form => form.Keys).Union(ShownKeys.All),
     ];
 
     private static readonly OptionType<string> Word = OptionTypes.Text("a name", _ => null);
@@ -69,6 +69,9 @@ internal sealed class StepReader(
     private readonly List<(ScenarioTable Table, string Id)> _untils = [];
     private bool _isDisturbed;
     private bool _isLearned = isLearned;
+
+    /// <inheritdoc cref="ScenarioOverrides.Talk"/>
+    public TalkNames? Talk { get; init; }
 
     public static string SelectorOfCount(string count) => count[CountStart.Length..^1];
 
@@ -113,7 +116,11 @@ internal sealed class StepReader(
 
             var number = $"{prefix}{index + 1}";
             var step = Read(new ScenarioTable(file, table, $"step {number}: "), number);
-            if (step is not null)
+            if (step is { Verb: Verb.Show } && Talk is null)
+            {
+                file.ShownOnly.Add(step);
+            }
+            else if (step is not null)
             {
                 steps.Add(step);
             }
@@ -126,6 +133,13 @@ internal sealed class StepReader(
     {
         var areAllKeysKnown = table.RefuseOthersThan(AllKeys);
         string[] verbs = [.. table.Keys.Where(key => VerbNames.Contains(key))];
+        var shown = ShownKeys.Read(table, Talk);
+        if (verbs is [] && shown is not null)
+        {
+            ShownKeys.RefuseBeside(table, AllKeys);
+            return new(Verb.Show) { Number = number, Line = table.Line, Shown = shown };
+        }
+
         if (verbs.Length > 1)
         {
             table.Report(
@@ -133,7 +147,8 @@ internal sealed class StepReader(
         }
         else if (verbs.Length == 0 && areAllKeysKnown)
         {
-            table.Report("", $"has no verb; allowed: {string.Join(", ", VerbNames)}");
+            var known = VerbNames.Concat(ShownKeys.All);
+            table.Report("", $"has no verb; allowed: {string.Join(", ", known)}");
         }
 
         // A step without a verb is read as a "do" step, so that its other mistakes are found, too.
@@ -161,7 +176,7 @@ internal sealed class StepReader(
         }
 
         var id = RegisterId(table, step);
-        return StepNeeds.AddTo(step with { Id = id }, file.Variables);
+        return StepNeeds.AddTo(step with { Id = id, Shown = shown }, file.Variables);
     }
 
     private static Step ReadTimes(ScenarioTable table, Step step) => step with
@@ -232,6 +247,7 @@ internal sealed class StepReader(
         {
             var problem = key switch
             {
+                ShownKeys.Bug => $"bug and {verb} cannot be combined; a step has one verb",
                 _ when !own.Contains(key) =>
                     $"{key} does not go with {verb}; it is for {ListVerbsWith(key)}",
                 PlacementKey when table.Find(TogetherKey) is null => "placement needs together",

@@ -11,6 +11,9 @@ internal sealed record ScenarioSource(
     /// <summary>The one story to export as a scenario, whatever the user has marked; null for
     /// none.</summary>
     public long? Story { get; init; }
+
+    /// <summary>Makes the file a talk of the whole run; null for a test.</summary>
+    public Rehearsal? Rehearsal { get; init; }
 }
 
 /// <summary>A scenario file before it is written.</summary>

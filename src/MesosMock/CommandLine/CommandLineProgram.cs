@@ -104,6 +104,7 @@ internal static class CommandLineProgram
             options.AddTo(command);
             supervisor.AddTo(command);
             options.AddTestOptionsTo(command);
+            options.AddScriptTo(command);
             command.SetAction((result, token) =>
                 RunWithFrameworkAsync(options, supervisor, result, framework, context, token));
         }
@@ -138,11 +139,13 @@ internal static class CommandLineProgram
         };
         var bugFlag = DemoFrameworkCommand.CreateBugOption();
         var demo = new Command(
-            "demo", "Run the mock master with a demo framework, to try out faults.")
+            DemoControl.DemoCommand,
+            "Run the mock master with a demo framework, to try out faults.")
         {
             bugFlag, large, production,
         };
         options.AddTo(demo);
+        options.AddScriptTo(demo);
         demo.SetAction((result, token) =>
         {
             List<string> problems = [];
@@ -244,7 +247,12 @@ internal static class CommandLineProgram
                 var prepared = prepare(current.Settings with { Rows = current.Rows });
                 var zooKeeper = server.ZooKeeperFile ?? server.ZooKeeper;
                 var rerun = PrintedOptions.OfExport(result, zooKeeper, prepared.Framework);
-                prepared = prepared with { Cluster = prepared.Cluster with { Rerun = rerun } };
+                var cluster = PrintedOptions.OfCluster(result);
+                prepared = prepared with
+                {
+                    Cluster = prepared.Cluster with { Rerun = rerun },
+                    Console = prepared.Console with { ClusterOptions = cluster },
+                };
                 var warnings = current.Warnings.Union(WarningsOf(prepared));
                 return current with { Settings = prepared, Warnings = [.. warnings] };
             }

@@ -50,6 +50,7 @@ internal static class HelpPages
             [
                 ("mesosmock demo", "press c to partition an agent; its tasks move"),
                 ("mesosmock demo --large", "press c to partition a rack of a large cluster"),
+                ("mesosmock demo --large --script talk", "a talk; press Space for each step"),
                 ("mesosmock demo --bug crashes", "press f d to drop a task; the demo crashes"),
                 ("mesosmock demo --headless --port 0", "without a console, on a free port"),
                 ("mesosmock demo --production",

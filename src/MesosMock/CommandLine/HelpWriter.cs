@@ -28,7 +28,7 @@ internal sealed class HelpWriter(HelpAction usual) : SynchronousCommandLineActio
         ("Real tasks", ["--run-tasks", "--ignore-images", "--task-env", "--sandboxes"]),
         ("Credentials and TLS", ["--token", "--credential", "--ca-file", "--cert-file",
             "--key-file", "--insecure"]),
-        ("The console", ["--console", "--theme", "--color", "--ascii", "--read-only"]),
+        ("The console", ["--console", "--script", "--theme", "--color", "--ascii", "--read-only"]),
     ];
 
     public override bool ClearsParseErrors => true;

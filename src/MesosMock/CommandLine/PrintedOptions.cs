@@ -54,7 +54,7 @@ internal static class PrintedOptions
         (OptionUse.Unrelated, ["--fail-on", "--baseline", "--write-baseline"]),
         (OptionUse.Unrelated, ["--json", "--json-file", "--junit", "--html", "--github"]),
         (OptionUse.Unrelated, ["--output", "--port-file", "--record", "--log-level"]),
-        (OptionUse.Unrelated, ["--console", "--headless", "--read-only"]),
+        (OptionUse.Unrelated, ["--console", "--headless", "--read-only", ScriptOption.Name]),
         (OptionUse.Unrelated, ["--theme", "--color", "--ascii", "--no-guard"]),
     ];
 
@@ -96,6 +96,21 @@ internal static class PrintedOptions
             hidden.AddRange(masked.Hidden);
             return new(masked.Words, []);
         }
+    }
+
+    /// <summary>The options whose effect a test has in its file. The script of a talk has only the
+    /// seed, so its command needs the others.</summary>
+    public static string[] OfCluster(ParseResult line)
+    {
+        var names = Table.Where(row => row.Use == OptionUse.InFile).SelectMany(row => row.Names);
+        return [.. names.Except(["--seed"]).Append("--with-tasks").SelectMany(WordsOf)];
+
+        string[] WordsOf(string name) => FindGiven(line, name) switch
+        {
+            Option<bool> flag when line.GetValue(flag) => [name],
+            Option<string?> text => [name, $"{line.GetValue(text)}"],
+            _ => [],
+        };
     }
 
     /// <summary>The secrets of a whole command line.</summary>

@@ -8,6 +8,7 @@ namespace MesosMock.CommandLine;
 internal sealed class RunOptions(Func<byte[]> readInput)
 {
     private const string IpKey = "ip";
+    private const string SeedKey = "seed";
     private const string ThemeKey = "console.theme";
     private const string IpVariable = "MESOSMOCK_IP";
 
@@ -53,6 +54,8 @@ internal sealed class RunOptions(Func<byte[]> readInput)
 
     private readonly ConsoleFlags _console = new();
 
+    private readonly ScriptOption _script = new();
+
     private readonly KeyOption[] _overrides =
     [
         new KeyOption(
@@ -66,7 +69,7 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             IsNumber: false),
         new KeyOption(
             TextOptions.Create("--seed", "N", "Seed of all IDs and random draws."),
-            Key: "seed",
+            Key: SeedKey,
             IsNumber: true),
         new KeyOption(
             TextOptions.Create(
@@ -110,6 +113,8 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     /// framework.</summary>
     public void AddTestOptionsTo(Command command) => command.Add(_scenario);
 
+    public void AddScriptTo(Command command) => _script.AddTo(command);
+
     public void AddTo(Command command)
     {
         _cluster.AddTo(command);
@@ -132,6 +137,7 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     [
         (_cluster.Config.Name, result.GetValue(_cluster.Config)),
         (_scenario.Name, result.GetValue(_scenario)),
+        (ScriptOption.Name, _script.FileOf(result)),
         (StateOption.Name, result.GetValue<string?>(StateOption.Name)),
         (FlagsOption.Name, result.GetValue<string?>(FlagsOption.Name)),
     ];
@@ -169,6 +175,8 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             problems.Add($"{_failOn.Name}: {Severities.Explain(severity)}");
         }
 
+        var talk = _script.Read(result);
+        problems.AddRange(talk?.Problems ?? []);
         problems.AddRange(FindScenarioProblems(result, path is not null || state is not null));
         problems.AddRange(FindRealTaskProblems(result, loaded.Settings?.Server));
         if (problems.Count > 0)
@@ -183,7 +191,11 @@ internal sealed class RunOptions(Func<byte[]> readInput)
 
         var settings = Complete(loaded.Settings, result) with { ExitWith = (int?)ownerId };
         var ignored = settings.IsHeadless ? WarnOfConsoleOptions(result) : [];
-        return loaded with { Settings = settings, Warnings = [.. loaded.Warnings, .. ignored] };
+        return loaded with
+        {
+            Settings = settings with { Console = settings.Console with { Script = talk?.Script } },
+            Warnings = [.. loaded.Warnings, .. ignored, .. talk?.Warnings ?? []],
+        };
     }
 
     private IEnumerable<string> WarnOfConsoleOptions(ParseResult result)
@@ -204,6 +216,11 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             {
                 flags.Add(new FlagValue(key, option.Name, text, isNumber));
             }
+        }
+
+        if (_script.Read(result)?.Seed is { } seed && !flags.Exists(flag => flag.Key == SeedKey))
+        {
+            flags.Add(new FlagValue(SeedKey, ScriptOption.Name, $"{seed}", IsNumber: true));
         }
 
         // The Docker image sets this variable, since arguments of "docker run" would replace --ip.

@@ -8,6 +8,7 @@ internal sealed partial class DemoControl(Settings settings, ClusterSeries clust
     : IDemoControl
 {
     public const string Command = "demo-framework";
+    public const string DemoCommand = "demo";
     public const string BugFlag = "--bug";
     public const string LargeFlag = "--large";
     public const string StateVariable = "MESOSMOCK_STATE_DIR";

@@ -36,7 +36,9 @@ internal static class RunCommand
             return ExitCodes.Usage;
         }
 
-        if (ConsoleSession.FindReadOnlyProblem(settings) is { } misuse)
+        var misuse = ConsoleSession.FindReadOnlyProblem(settings)
+            ?? ConsoleSession.FindScriptProblem(settings);
+        if (misuse is not null)
         {
             output.WriteLine(misuse);
             return ExitCodes.Usage;

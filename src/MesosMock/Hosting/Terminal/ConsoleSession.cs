@@ -22,6 +22,23 @@ internal static class ConsoleSession
                 + "HTTP, set [control] read_only = true";
     }
 
+    /// <summary>The error for a talk that nobody could step through; otherwise null.</summary>
+    public static string? FindScriptProblem(Settings settings)
+    {
+        if (settings.Console.Script is null)
+        {
+            return null;
+        }
+
+        var term = Environment.GetEnvironmentVariable("TERM");
+        var reason = settings.IsHeadless
+            ? "this run is headless"
+            : TerminalCapabilities.FindProblem(term);
+        return reason is null
+            ? null
+            : $"--script: needs the console, but {reason}; for a test, use mesosmock scenario run";
+    }
+
     /// <summary>Opens the console and draws its first frame.</summary>
     /// <param name="settings">The configuration of the run.</param>
     /// <param name="notes">Gets one line if no console can be opened.</param>
@@ -124,6 +141,8 @@ internal static class ConsoleSession
         IsReadOnly = settings.IsReadOnly,
         Themes = ThemeNames.All,
         ListFailures = () => LiveChecks.Failures,
+        Script = settings.Script,
+        ClusterOptions = settings.ClusterOptions,
         HasClassicKeys = settings.HasClassicKeys,
         Keys = settings.Keys.ToDictionary(
             pair => KeyNames.Find(pair.Key) ?? pair.Key,
