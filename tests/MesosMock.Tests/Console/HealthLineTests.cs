@@ -152,6 +152,27 @@ public sealed class HealthLineTests
     }
 
     [Fact]
+    public void A_copy_that_has_failed_a_story_is_not_missed_after_a_restart_has_killed_it()
+    {
+        var console = new BoardConsole(new(3));
+        var (mesos, framework) = (console.Cluster.Mesos, console.Cluster.Framework);
+        mesos.Act("offers rescind all");
+        console.Wait(2);
+        var offer = framework.Offers.Last();
+        var copy = TestFramework.TaskOf(offer, "web-1.0-again", "cpus:0.02;mem:8");
+        framework.Accept(offer, TestFramework.LaunchOf(copy with { Name = "web-1.0" }));
+        Assert.Contains("✖ shop  7/6 services", console.Wait(200).Wait(10).Screen);
+
+        framework.Close();
+        console.Wait(1);
+        var fixedOne = mesos.Subscribe(framework.Record.Info with { Id = framework.Id });
+        fixedOne.Acknowledges = true;
+        fixedOne.Kill("web-1.0-again");
+
+        Assert.Contains("shop  6/6 services", console.Wait(3).Wait(1).Screen);
+    }
+
+    [Fact]
     public void An_exit_turns_the_line_red_without_a_story()
     {
         var console = new PlayedConsole();

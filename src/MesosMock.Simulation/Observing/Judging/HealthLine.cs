@@ -119,7 +119,12 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         }
 
         ForgetMendedFailure();
-        if (_ofStories is null || _isOwnDisturbed)
+        if (_failed is not null && !_isOwnDisturbed)
+        {
+            // It would learn the failure as the normal state, and later miss the second web-1.
+            _own = null;
+        }
+        else if (_ofStories is null || _isOwnDisturbed)
         {
             PollOwnJudge(isTested, isSmall);
         }
