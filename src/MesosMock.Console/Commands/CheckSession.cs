@@ -252,6 +252,11 @@ internal sealed class CheckSession(ConsoleContext context)
                 : null;
         }
 
+        if (context.HasTalk)
+        {
+            return null;
+        }
+
         if (DemoKeys.SuggestFailure(context) is { } failure)
         {
             return failure;

@@ -56,6 +56,9 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>It outlives the cluster, since a replay replaces that.</summary>
     public VerdictList Verdicts { get; set; } = new();
 
+    /// <summary>A talk has its own next step, so no hint may name another.</summary>
+    public bool HasTalk => Facts.Script is not null;
+
     public RehearsalLog Rehearsal => field ??= new(this);
 
     public ConsoleSources Sources { get; } = new() { Time = time };

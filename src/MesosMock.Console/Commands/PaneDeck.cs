@@ -27,6 +27,9 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     /// <summary>Whether the focused pane fills the terminal, however large it is.</summary>
     public bool IsZoomed { get; set; }
 
+    /// <summary>The rows of the screen that the lines of a talk take.</summary>
+    public int TalkRows { get; set; }
+
     public Pane Board => panes[0];
 
     /// <summary>The list that was opened last; initially that of the offers.</summary>

@@ -68,9 +68,10 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
     /// <param name="summaryRows">The rows that a short panel needs; 0 without a story.</param>
     public static ScreenLayout Of(Rectangle body, PaneDeck deck, int summaryRows)
     {
-        if (!deck.IsZoomed && body is { Width: >= SharedWidth, Height: >= SharedHeight })
+        var withoutTalk = body.Size with { Height = body.Height + deck.TalkRows };
+        if (!deck.IsZoomed && withoutTalk is { Width: >= SharedWidth, Height: >= SharedHeight })
         {
-            return Share(body, deck);
+            return Share(body, withoutTalk, deck);
         }
 
         var isOnBoard = deck.Focused == deck.Board;
@@ -90,12 +91,14 @@ internal readonly record struct ScreenLayout(Rectangle Board, Rectangle List, Re
             area.Bottom > bottom ? area with { Height = bottom - area.Y } : area;
     }
 
-    private static ScreenLayout Share(Rectangle body, PaneDeck deck)
+    /// <summary>A talk takes its rows from the stories, so that its audience keeps the chart.
+    /// </summary>
+    private static ScreenLayout Share(Rectangle body, Size withoutTalk, PaneDeck deck)
     {
-        var panelRows = Math.Min(body.Height * SharedPanelPercent / 100, PanelRowsMax);
-        var (panes, panel) = SplitRows(body, panelRows);
+        var panelRows = Math.Min(withoutTalk.Height * SharedPanelPercent / 100, PanelRowsMax);
+        var (panes, panel) = SplitRows(body, Math.Max(panelRows - deck.TalkRows, PanelRowsMin));
         var isOnBoard = deck.Focused == deck.Board;
-        var isLarge = body is { Width: >= LargeWidth, Height: >= LargeHeight };
+        var isLarge = withoutTalk is { Width: >= LargeWidth, Height: >= LargeHeight };
         if (deck.HasOtherList && !isLarge && !isOnBoard)
         {
             return new(Board: Rectangle.Empty, List: panes, panel);

@@ -36,8 +36,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     /// <summary>The key of the list is offered once there is more than the panel shows.</summary>
     public string Title => Context.Verdicts.All.Count switch
     {
-        0 => "Next step",
-        1 => "What followed",
+        0 when !Context.HasTalk => "Next step",
+        <= 1 => "What followed",
         _ => $"What followed ─ press {app.KeyOf(GlobalKeys.Stories)} for all verdicts",
     };
 
@@ -195,7 +195,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         var lines = Warnings.Fit(view, size with { Height = warningsMax });
         if (!hasStories && lines.Count == 0)
         {
-            var start = Context.IsReadOnly
+            var start = Context.IsReadOnly || Context.HasTalk
                 ? ToneText.Of(Tone.Dim, StoryText.NoneYet)
                 : SuggestStart();
             return [.. (Context.Checks.Suggest() ?? start).Wrap(size.Width, wrap)];
@@ -248,7 +248,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         // The ratios of a configuration have a story before the user has done anything.
         var mayStart = !view.HasActions && view.Frameworks.Count > 0 && !Context.IsReadOnly;
         return Context.Checks.Suggest()
-            ?? (mayStart ? SuggestStart() : DemoKeys.SuggestBug(Context));
+            ?? (Context.HasTalk ? null : mayStart ? SuggestStart() : DemoKeys.SuggestBug(Context));
     }
 
     private ToneText SuggestStart()

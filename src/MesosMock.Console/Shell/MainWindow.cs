@@ -65,11 +65,13 @@ internal sealed class MainWindow : Runnable
         _caption = new LineView(look, (y, line) => _talk.WriteCaption(y, _rows.Caption, line))
         {
             Y = HeaderRows,
+            Visible = false,
         };
         _nextStep = new LineView(
             look, (_, line) => _talk.WriteNext(line), (_, _) => app.Run(Talk.KeyName))
         {
             Y = Pos.AnchorEnd(KeyBarRows + 1),
+            Visible = false,
         };
         _filter = new FieldView
         {
@@ -93,9 +95,9 @@ internal sealed class MainWindow : Runnable
         var rowsMax = Math.Clamp(height / 5, 1, NoteRowsMax);
         var wanted = Math.Clamp(_header.EchoRows(width), 1, rowsMax);
         var captionRows = _talk.CountCaptionRows(width, height);
-        var top = HeaderRows + captionRows;
-        var bodyHeight = Math.Max(0, height - top - EchoRows - _talk.NextRows - KeyBarRows);
-        var body = new Rectangle(0, top, width, bodyHeight);
+        _app.Deck.TalkRows = captionRows + _talk.NextRows;
+        var bodyHeight = height - HeaderRows - _app.Deck.TalkRows - EchoRows - KeyBarRows;
+        var body = new Rectangle(0, HeaderRows + captionRows, width, Math.Max(0, bodyHeight));
         var rows = EchoRows
             + _app.Deck.Arrange(body, wanted - EchoRows, _app.Context.View, _panel.HasOlderFailure);
         ShowPanes(IsTiny ? default : _app.Deck.Layout);

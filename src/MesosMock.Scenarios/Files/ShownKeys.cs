@@ -32,7 +32,7 @@ internal static class ShownKeys
         var step = new TalkStep { Say = Read(Say), Pane = Read(Pane), Bug = Read(Bug) };
         if (names is not null && step.Pane is { } pane)
         {
-            Check(Pane, TalkStep.NameOfPane(pane).ToLowerInvariant(), names.Panes);
+            RequireKnown(Pane, TalkStep.NameOfPane(pane).ToLowerInvariant(), names.Panes);
         }
 
         if (names is { Bugs: [] } && step.Bug is not null)
@@ -41,7 +41,7 @@ internal static class ShownKeys
         }
         else if (names is not null && step.Bug is { } bug)
         {
-            Check(Bug, bug, [.. names.Bugs, TalkStep.NoBug]);
+            RequireKnown(Bug, bug, [.. names.Bugs, TalkStep.NoBug]);
         }
 
         return step;
@@ -50,7 +50,7 @@ internal static class ShownKeys
             ? text
             : null;
 
-        void Check(string key, string value, IReadOnlyList<string> known)
+        void RequireKnown(string key, string value, IReadOnlyList<string> known)
         {
             if (!known.Contains(value))
             {

@@ -152,7 +152,8 @@ internal sealed class TalkReader
         }
 
         _undoable.Remove(undone);
-        return new(UndoAction.Name, $"undo \"{undone.Title}\"") { Undone = undone };
+        var deed = PlanText.DeedOf(ActionLines.Parse(undone.Line)!); // the line is valid
+        return new(UndoAction.Name, $"undo \"{deed}\"") { Undone = undone };
     }
 
     private string? FindValue(string name) => name == Template.Framework

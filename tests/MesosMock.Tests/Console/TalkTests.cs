@@ -44,6 +44,7 @@ public sealed class TalkTests
         var console = Open($"{{ do = '{Partition}', id = 'cut' }}, {{ do = '{undo}' }}");
         console.Press("Space").Run.Act("agents kill agent(S1)", 1);
 
+        Assert.Contains("step 2 of 2: undo \"partition agent S0\"\n", console.Screen);
         console.Press("Space");
 
         var active = Assert.Single(console.Run.Cluster.View.ActiveChanges);
@@ -123,6 +124,39 @@ public sealed class TalkTests
         successor.Update(fresh.ViewForConsole());
 
         Assert.Equal(played, successor.Talk.Played);
+    }
+
+    [Fact]
+    public void No_hint_names_another_next_step_than_the_talk()
+    {
+        var console = Open("{ bug = 'crashes' }, { say = 'a' }");
+        OfferDemo(console);
+
+        var first = console.Screen;
+        console.Press("Space").Run.Act("frameworks disconnect all", 30);
+
+        Assert.DoesNotMatch("Next step|Press P", first);
+        Assert.DoesNotContain("to trigger the bug", console.Wait(0).Screen);
+    }
+
+    [Theory]
+    [InlineData(120, 30)]
+    [InlineData(120, 35)]
+    [InlineData(200, 50)]
+    public void The_board_Offers_and_Ratios_keep_their_sizes_in_a_talk(int width, int height)
+    {
+        var console = new PlayedConsole(width, height);
+        var app = console.Terminal.App;
+        Assert.DoesNotContain("Press Space", console.Screen);
+        var usual = app.Deck.Layout;
+
+        var script = new TalkScript("My talk", [new() { Say = "a" }]);
+        app.Context.Facts = app.Context.Facts with { Script = script };
+
+        Assert.Contains("Press Space", console.Screen);
+        Assert.True(app.Deck.Layout.HasPair);
+        Assert.Equal(usual.Board.Size, app.Deck.Layout.Board.Size);
+        Assert.Equal(usual.Ratios.Size, app.Deck.Layout.Ratios.Size);
     }
 
     [Fact]

@@ -89,14 +89,14 @@ internal sealed class TalkLines(ConsoleApp app, Func<string, int, IReadOnlyList<
         if (step.Bug is { } name)
         {
             return app.Context.Sources.Demo?.Bugs.FirstOrDefault(bug => bug.Name == name) is { } bug
-                ? $"plant a bug: the demo {bug.Text}"
+                ? $"plant a bug: it {bug.Text}"
                 : "remove the bug";
         }
 
         if (step.Pane is { } pane)
         {
             var shown = app.Deck.Panes.First(one => one.IsCalled(TalkStep.NameOfPane(pane)));
-            return $"show the pane {shown.Title}";
+            return $"show the {shown.Title} pane";
         }
 
         return step.Say is "" ? "clear the line at the top" : $"say \"{OneLine(step.Say ?? "")}\"";

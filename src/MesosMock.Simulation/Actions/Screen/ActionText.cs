@@ -88,7 +88,7 @@ internal static class ActionText
         _ => remark.FormText,
     };
 
-    private static string DescribeDeed(ParsedAction line, ActionDetails details)
+    public static string DescribeDeed(ParsedAction line, ActionDetails details)
     {
         // Only a run names its rule or its breakpoint.
         var hasRun = details.Name is not "";

@@ -3,18 +3,21 @@ namespace MesosMock.Simulation.Actions;
 /// <summary>Words an action that is still to come, whose targets may not exist yet.</summary>
 internal static class PlanText
 {
-    /// <summary>Such as <c>partition rack r2</c>, or <c>kill the agent of db-1</c>.</summary>
-    public static string TitleOf(ParsedAction line)
+    /// <summary>Such as <c>partition rack r2 for 1m</c>.</summary>
+    public static string TitleOf(ParsedAction line) => DeedOf(line)
+        + FieldText.DescribeGiven(line.Action is SetRatios ? line with { Pairs = [] } : line);
+
+    /// <summary>The title without the options, such as <c>kill the agent of db-1</c>.</summary>
+    public static string DeedOf(ParsedAction line)
     {
         if (line.Action is SetRatios)
         {
-            var settings = ActionText.List([.. line.Pairs.Select(DescribeSetting)]);
-            return settings + FieldText.DescribeGiven(line with { Pairs = [] });
+            return ActionText.List([.. line.Pairs.Select(DescribeSetting)]);
         }
 
         var name = line.Mode == TargetMode.All ? FindName(line) : null;
         var targets = name is null ? TargetNames.OfLine(line) : new(name, name, Count: 0);
-        return ActionText.TitleOf(line, new() { Targets = targets });
+        return ActionText.DescribeDeed(line, new() { Targets = targets });
     }
 
     private static string DescribeSetting(KeyValuePair<string, string> pair)
