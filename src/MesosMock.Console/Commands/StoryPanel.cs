@@ -245,10 +245,15 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
             return RestartHints.Suggest(Context);
         }
 
+        if (Context.HasTalk)
+        {
+            return Context.Checks.Suggest();
+        }
+
         // The ratios of a configuration have a story before the user has done anything.
         var mayStart = !view.HasActions && view.Frameworks.Count > 0 && !Context.IsReadOnly;
         return Context.Checks.Suggest()
-            ?? (Context.HasTalk ? null : mayStart ? SuggestStart() : DemoKeys.SuggestBug(Context));
+            ?? (mayStart ? SuggestStart() : DemoKeys.SuggestBug(Context));
     }
 
     private ToneText SuggestStart()

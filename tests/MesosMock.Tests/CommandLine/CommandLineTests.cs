@@ -70,6 +70,7 @@ public sealed class CommandLineTests
                 IsReadOnly = true,
                 IsGuarded = false,
                 Keys = settings.Console.Keys,
+                ClusterOptions = settings.Console.ClusterOptions,
             },
             settings.Console);
     }

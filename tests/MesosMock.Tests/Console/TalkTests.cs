@@ -1,3 +1,5 @@
+using MesosMock.Tests.Grading;
+
 namespace MesosMock.Tests.Console;
 
 /// <summary>A prepared talk in the console, and the export of a rehearsal.</summary>
@@ -112,6 +114,23 @@ public sealed class TalkTests
     }
 
     [Theory]
+    [InlineData(false, 3)]
+    [InlineData(true, 16)]
+    public async Task The_restarted_demo_gets_time_to_mend_what_its_last_bug_has_left(
+        bool isFailing, int seconds)
+    {
+        var talk = Read("{ bug = 'none' }, { do = 'master failover' }");
+        var console = Play(talk, isFailing ? Bug.IgnoresFailed : Bug.None);
+        OfferDemo(console);
+        console.Run.Act("tasks force task({task}) FAILED", 200);
+        console.Wait(0).Press("Space Space").Run.Runner.Stop(isPause: false);
+        await console.Wait(1).Run.Runner.ContinueAsync();
+
+        Assert.Empty(console.Wait(seconds - 2).Wait(0).Lines);
+        Assert.Equal(["master failover"], console.Wait(4).Wait(0).Lines);
+    }
+
+    [Theory]
     [InlineData(1, 0)]
     [InlineData(0, 1)]
     public void A_reset_starts_the_talk_over_and_a_replay_keeps_its_place(int resets, int played)
@@ -216,13 +235,15 @@ public sealed class TalkTests
             .Select(story => story.Title.Split('.')[0]);
     }
 
-    private static PlayedConsole Open(string steps) =>
-        Play(TalkReader.Read("a.toml", $"name = 'My talk'\nstep = [{steps}]", Names));
+    private static PlayedConsole Open(string steps) => Play(Read(steps));
 
-    private static PlayedConsole Play(LoadedTalk talk)
+    private static LoadedTalk Read(string steps) =>
+        TalkReader.Read("a.toml", $"name = 'My talk'\nstep = [{steps}]", Names);
+
+    private static PlayedConsole Play(LoadedTalk talk, Bug bug = Bug.None)
     {
         Assert.Empty(talk.Problems);
-        var console = new PlayedConsole();
+        var console = new PlayedConsole(bug: bug);
         var context = console.Terminal.App.Context;
         context.Facts = context.Facts with { Script = talk.Script };
         return console;

@@ -19,6 +19,11 @@ internal sealed class Talk(ConsoleApp app)
     // The first snapshot after an action's answer may have been taken before the action.
     private const int ViewsAfterAction = 2;
 
+    // The time that the restarted demo gets to find its tasks, and to mend what its last bug has
+    // left. The next story would take a second copy of a service for the normal state.
+    private static readonly TimeSpan ReconcileTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MendingTime = TimeSpan.FromSeconds(15);
+
     private readonly Dictionary<TalkAction, long> _numbers = [];
     private readonly Queue<TalkAction> _unsent = [];
     private (TalkAction Action, Intent.Act Act)? _sent;
@@ -147,10 +152,20 @@ internal sealed class Talk(ConsoleApp app)
         return step.AwaitsSteady && !isSteady ? TalkWait.Steady : null;
     }
 
-    private bool IsDemoStarting(ClusterView view) =>
-        Context.Sources.Demo is { PlantedAt: var plantedAt } && plantedAt != default
-        && view.Scheduler is not { State: SchedulerState.Exited }
-        && !view.Frameworks.Any(one => one.ReregisteredAt >= plantedAt);
+    private bool IsDemoStarting(ClusterView view)
+    {
+        if (Context.Sources.Demo is not { PlantedAt: var plantedAt } || plantedAt == default
+            || view.Scheduler is { State: SchedulerState.Exited })
+        {
+            return false;
+        }
+
+        var hasMetFailure = view.Stories.Any(story => story.IsListed && story.Time > plantedAt);
+        var isFailing = view.Health.Any(health => health.State == HealthState.Failing);
+        var time = (isFailing ? MendingTime : ReconcileTime) * view.Clock.Speed;
+        return !view.Frameworks.Any(one => one.ReregisteredAt >= plantedAt
+            && (hasMetFailure || view.Now - one.ReregisteredAt >= time));
+    }
 
     /// <summary>A story that waits for the end of its failure may wait for the next step.</summary>
     private static bool IsVerdictDue(ActionStory story) => story is
