@@ -120,10 +120,11 @@ public sealed class TalkTests
         bool isFailing, int seconds)
     {
         var talk = Read("{ bug = 'none' }, { do = 'master failover' }");
-        var console = Play(talk, isFailing ? Bug.IgnoresFailed : Bug.None);
+        var console = Play(talk, isFailing ? Bug.ForgetsItsId : Bug.None);
         OfferDemo(console);
-        console.Run.Act("tasks force task({task}) FAILED", 200);
-        console.Wait(0).Press("Space Space").Run.Runner.Stop(isPause: false);
+        console.Run.Runner.Stop(isPause: false);
+        await console.Wait(1).Run.Runner.ContinueAsync();
+        console.Wait(60).Press("Space Space").Run.Runner.Stop(isPause: false);
         await console.Wait(1).Run.Runner.ContinueAsync();
 
         Assert.Empty(console.Wait(seconds - 2).Wait(0).Lines);
