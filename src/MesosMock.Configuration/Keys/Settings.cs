@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Views;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Configuration.Keys;

@@ -41,7 +41,7 @@ internal sealed record Experiment(CheckFailure Failure)
         var singles = failures.Select(failure => new Experiment(failure));
         var repeated =
             from failure in failures
-            from app in failure.HitsEachApp ? apps : new string?[] { null }
+            from app in failure.HitsEachApp ? apps.Cast<string?>() : [null]
             select new Experiment(failure) { IsRepeated = true, App = app };
 
         // A framework that is away must find out about a loss. One that is interrupted while it

@@ -98,7 +98,7 @@ internal sealed class ExperimentSession(ConsoleContext context)
     /// <summary>The line of the panel; null while there is nothing to suggest.</summary>
     public ToneText? Suggest(int width)
     {
-        if (context.IsReadOnly || context.Checks.Test is not null || !IsDue
+        if (context.IsReadOnly || context.HasTalk || context.Checks.Test is not null || !IsDue
             || context.FindKey(KeyName, context.PaneBindings()) is null)
         {
             return null;
