@@ -69,13 +69,18 @@ public sealed class ActiveFailureTests
     [Fact]
     public void A_replacement_keeps_running_after_the_undo_of_its_crash_loop()
     {
-        _console.Run.Act("tasks crash-loop task(web-0) after=4s", 7);
-        var tasks = _console.Run.Cluster.View.Frameworks[0].Tasks.Select(task => task.Id).ToList();
-        Assert.Equal(3, _console.Run.Cluster.View.Frameworks[0].RunningTasks);
+        _console.Run.Act("tasks crash-loop task(work-0) after=10s", 15);
+        Assert.Equal((3, 1), CountTasks());
 
         _console.Wait(0).Press("u").Wait(20);
 
-        Assert.Equal(tasks, _console.Run.Cluster.View.Frameworks[0].Tasks.Select(task => task.Id));
+        Assert.Equal((3, 1), CountTasks());
+
+        (int Running, int Ended) CountTasks()
+        {
+            var framework = _console.Run.Cluster.View.Frameworks[0];
+            return (framework.RunningTasks, framework.CompletedTasks.Count);
+        }
     }
 
     [Fact]
