@@ -32,6 +32,32 @@ public sealed class FirstCommandTests
         ManualPictures.Verify("tour.svg", ScreenPicture.Draw(scenes), captions);
     }
 
+    [FactWith("tmux")]
+    public async Task The_tour_begins_with_the_main_actions_and_then_offers_a_bug()
+    {
+        string[] results =
+        [
+            "(?s)kill agent S.*✓ pass",
+            "(?s)verdicts: 2 passed.*drop task.*✓ pass",
+            "failing 30% of tasks every 10s",
+            "6 Ratios ─",
+            "tasks no longer fail",
+            @"S\d is back",
+            TourStep.All[0].Offer,
+        ];
+        var tour = ReadTour(table: 0);
+        Assert.Equal(results.Length, tour.Length);
+        await using var screen = await TmuxScreen.OpenAsync(width: 80, height: 24);
+        await screen.StartMockAsync("demo --seed 7");
+        await screen.WaitForMatchAsync(TourStep.TasksRun);
+
+        foreach (var ((_, keys), result) in tour.Zip(results))
+        {
+            await screen.PressAsync([.. keys.Select(key => key.Replace("Ctrl-R", "C-r"))]);
+            await screen.WaitForMatchAsync(result);
+        }
+    }
+
     [FactWith("python3", "pytest")]
     public async Task The_pytest_test_of_the_readme_passes_the_sample_without_a_warning()
     {
@@ -54,7 +80,7 @@ public sealed class FirstCommandTests
         await screen.WaitForMatchAsync(TourStep.TasksRun);
         List<(string Screen, string Caption)> scenes =
             [(await screen.CaptureAsync(), Blocks[0].Lines[0])];
-        var tour = ReadTour();
+        var tour = ReadTour(table: 1);
         Assert.Equal(TourStep.All.Count, tour.Length);
 
         foreach (var ((purpose, keys), step) in tour.Zip(TourStep.All))
@@ -110,12 +136,12 @@ public sealed class FirstCommandTests
         return run.Output + run.Errors;
     }
 
-    /// <summary>The rows of the README's first table.</summary>
-    private static (string Purpose, string[] Keys)[] ReadTour()
+    /// <summary>The rows of one of the README's tables.</summary>
+    private static (string Purpose, string[] Keys)[] ReadTour(int table)
     {
-        var rows = File.ReadLines(Path.Combine(Checkout.Root, "README.md"))
-            .SkipWhile(line => !line.StartsWith("|---", StringComparison.Ordinal))
-            .Skip(1)
+        var rows = File.ReadAllText(Path.Combine(Checkout.Root, "README.md"))
+            .Split("|---|---|---|\n")[table + 1]
+            .Split('\n')
             .TakeWhile(line => line.Length > 0)
             .Select(line => line.Split('|', StringSplitOptions.TrimEntries));
         return [.. rows.Select(cells => (cells[1], Regex.Split(cells[2].Trim('`'), "` `")))];
