@@ -216,6 +216,10 @@ internal sealed class RatioValues(TimeProvider time)
         }
     }
 
+    /// <summary>A value that ends by itself must not become the one to return to.</summary>
+    private void BeginEdit(RatioRow row) =>
+        _valuesBeforeEdit.TryAdd(row.Key, TemporaryOf(row)?.Lasting ?? _values[row.Key]);
+
     /// <summary>An undo, a timer or another user ends the edit.</summary>
     private void OnChanged(string key)
     {
@@ -276,7 +280,7 @@ internal sealed class RatioValues(TimeProvider time)
             }
         }
 
-        _valuesBeforeEdit.TryAdd(row.Key, _values[row.Key]);
+        BeginEdit(row);
         _typedKey = row.Key;
         context.Act(line + EveryOption(row, every));
     }
@@ -327,7 +331,7 @@ internal sealed class RatioValues(TimeProvider time)
         {
             foreach (var (row, value) in changes)
             {
-                _valuesBeforeEdit.TryAdd(row.Key, _values[row.Key]);
+                BeginEdit(row);
                 _values[row.Key] = value;
                 _changeSentAt = time.GetTimestamp();
             }

@@ -133,7 +133,9 @@ internal sealed class TalkReader
         }
 
         var action = Describe(line);
-        if (parsed is { Action.Info.Undo: not UndoKind.None })
+
+        // A restart or a pause ends in a step of its own.
+        if (parsed is { Action.Info.Undo: not UndoKind.None } && !Step.IsStop(written))
         {
             _undoable.Add(action);
         }

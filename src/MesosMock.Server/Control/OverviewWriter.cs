@@ -282,6 +282,9 @@ internal sealed class OverviewWriter(
         json.WriteString(
             "left"u8, change.Until is { } end ? SpanText.Countdown(end - view.Now) : null);
         json.WriteString("end_action"u8, change.KeyLine);
+
+        // The text is no key, since it may have a count or a value that changes.
+        json.WriteString("key"u8, $"{change.Kind} {change.Condition} {change.KeyLine}");
     }
 
     private void WriteTimeline(Timeline? timeline)

@@ -414,7 +414,7 @@ function findingRow() {
 
 /** The same list as in the console. Under the pointer, no row leaves its place. */
 function showFaults({ active }) {
-  const keyOfFault = fault => `${fault.end_action} ${fault.text}`;
+  const keyOfFault = fault => fault.key;
   const kept = byId("faults").matches(":hover") ? shownFaults : [];
   const rows = new Map(kept.map(fault => [keyOfFault(fault), { ...fault, isOver: true }]));
   for (const fault of active.items) rows.set(keyOfFault(fault), fault);

@@ -274,10 +274,10 @@ internal sealed class SettingOverrides(Simulator simulator)
                 return null;
             }
         }
-        else
+        else if (newest is { Until: not null } && before == value)
         {
             // The same value with another time replaces the earlier time.
-            Entries.RemoveAll(key, entry => entry.Until is not null && entry.Change.Value == value);
+            Entries.Remove(newest);
         }
 
         var isBackAtFile = interval is null && value == key.Read(_configured)

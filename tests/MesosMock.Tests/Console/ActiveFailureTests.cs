@@ -55,6 +55,37 @@ public sealed class ActiveFailureTests
     }
 
     [Fact]
+    public void The_key_for_all_failures_ends_a_ratio_that_is_off_for_a_time()
+    {
+        Act("ratio set agent_killed=0.01", "ratio set agent_killed=0 for 1m");
+
+        _console.Press("!").Wait(61);
+
+        Assert.Empty(Active);
+    }
+
+    [Fact]
+    public void A_short_ratio_leaves_a_covered_one_with_the_same_value()
+    {
+        Act("ratio set failed=0.3 for 5m", "ratio set failed=0.6 for 9s");
+        Act("ratio set failed=0.3 for 3s");
+
+        _console.Wait(10);
+
+        Assert.Equal(["failing 30% of tasks every 10s"], Active);
+    }
+
+    [Fact]
+    public void An_edit_does_not_make_a_ratio_for_a_time_permanent()
+    {
+        Act("ratio set failed=0.3 for 1m");
+
+        _console.Press("6 Right t Enter").Wait(61);
+
+        Assert.Empty(Active);
+    }
+
+    [Fact]
     public void An_undo_is_refused_if_the_ratios_would_add_up_to_more_than_all()
     {
         Act("ratio set failed=0.8");
@@ -69,10 +100,10 @@ public sealed class ActiveFailureTests
     [Fact]
     public void A_replacement_keeps_running_after_the_undo_of_its_crash_loop()
     {
-        _console.Run.Act("tasks crash-loop task(work-0) after=10s", 15);
+        _console.Run.Act("tasks crash-loop task(work-0) after=30s", 50);
         Assert.Equal((3, 1), CountTasks());
 
-        _console.Wait(0).Press("u").Wait(20);
+        _console.Wait(0).Press("u").Wait(40);
 
         Assert.Equal((3, 1), CountTasks());
 

@@ -54,6 +54,17 @@ public sealed class TalkTests
     }
 
     [Fact]
+    public void An_undo_step_skips_a_restart_that_has_ended()
+    {
+        var console = Open(
+            $"{{ do = '{Partition}' }}, {{ do = 'restart', down = '5s' }}, {{ do = 'undo' }}");
+
+        var undone = console.Terminal.App.Talk.Script!.Steps[^1];
+
+        Assert.Contains("partition agent S0", undone.Actions[0].Title);
+    }
+
+    [Fact]
     public void The_talk_goes_on_after_a_step_that_the_speaker_has_done_by_hand()
     {
         var console = Open($"{{ do = '{Partition}' }}, {{ do = 'undo' }}, {{ do = 'heal' }}");

@@ -188,7 +188,8 @@ internal sealed partial class UndoPlay
         if (seconds is { } length)
         {
             // The same value with another time replaces the earlier time.
-            _on.End(one => one.Badge == badge && one.OverFrom < double.MaxValue);
+            var shown = _on.Listed.FirstOrDefault(one => one.Badge == badge);
+            _on.End(one => ReferenceEquals(one, shown) && one.OverFrom < double.MaxValue);
             ratio.SureUntil = Now + length;
             ratio.OverFrom = Now + length;
         }

@@ -79,7 +79,7 @@ internal static class ActiveChangeMenu
     private static string NoteOf(ActiveChange item, ClusterView? view)
     {
         var isActive =
-            view is not null && view.ActiveChanges.Any(other => other.EndLine == item.EndLine);
+            view is not null && view.ActiveChanges.Any(other => other.KeyLine == item.KeyLine);
         return isActive ? ActiveChangeText.NoteOf(item, view) : "has ended or changed";
     }
 

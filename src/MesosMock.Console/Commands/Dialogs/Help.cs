@@ -57,6 +57,7 @@ internal sealed class Help(string title, IReadOnlyList<HelpLine> all, KeyOvervie
         context.Check(chaos);
         HelpLine[] lines =
         [
+            .. Section("TALK", LinesOf(context.HasTalk ? [app.Talk.Key] : [])),
             .. Section("THIS PANE", LinesOf(pane.Bindings.Where(binding => !binding.IsRare))),
             .. Section("ACTIONS ON WHAT IS SELECTED", chaos),
             .. Section("EVERYWHERE", LinesOf(context.Everywhere.Where(binding => !binding.IsRare))),

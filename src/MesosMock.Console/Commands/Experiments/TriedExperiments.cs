@@ -130,6 +130,12 @@ internal sealed class TriedExperiments
             yield break;
         }
 
+        // The user may have fixed the bug meanwhile.
+        if (before.State == CheckState.Fail && trial.State != CheckState.Fail)
+        {
+            yield return new(trial.Kind);
+        }
+
         // Nobody repeats a failure that the framework has not survived.
         var times = trial.State == CheckState.Fail ? 2 : Experiment.Repetitions;
         var row = trials.Take((Math.Max(0, place + 1 - times))..(place + 1)).ToList();

@@ -122,7 +122,8 @@ internal sealed class Talk(ConsoleApp app)
 
     private void PlayIfReady()
     {
-        if (_isAsked && Next is { } step && FindWait(step) is null)
+        // A step may close the filter, whose further letters would then act as keys.
+        if (_isAsked && !Context.IsFiltering && Next is { } step && FindWait(step) is null)
         {
             Play(step);
         }

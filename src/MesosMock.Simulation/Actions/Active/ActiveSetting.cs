@@ -29,8 +29,13 @@ internal sealed record ActiveSetting(EmulationSetting Key, SettingEntry? Entry) 
     public override bool IsEndedByHeal(Simulator simulator) =>
         simulator.SettingOverrides.IsEndedByHeal(Key);
 
-    public override object? FindLook(Simulator simulator) =>
-        IsUnusual(Key, simulator) ? this : null;
+    /// <summary>A ratio that is 0 only for a time stays in the list, since it will return.
+    /// </summary>
+    public override object? FindLook(Simulator simulator)
+    {
+        var lasting = Key.Read(simulator.SettingOverrides.Lasting);
+        return IsUnusual(Key, simulator) || !Key.IsUsual(lasting, simulator.Options) ? this : null;
+    }
 
     public override ActiveChange Describe(IReadOnlyList<ActiveFailure> alike, Simulator simulator)
     {
