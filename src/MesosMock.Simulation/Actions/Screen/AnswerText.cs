@@ -43,7 +43,7 @@ internal static class AnswerText
             "agents kill" => $"{agents} killed; {hit}",
             "agents partition" => given.OptionalDistribution(AgentAction.ReturnAfter) is { } time
                 ? $"{agents} partitioned, back in {time}; {hit}"
-                : $"{agents} partitioned for good; {hit}",
+                : $"{agents} partitioned until undone; {hit}",
             "agents restart" => $"{agents} restarting, back in {Down()}; {hit}",
             "agents new-id" => $"{agents} restarting, back in {Down()} under a new id; {hit}",
             "agents reconfigure" =>

@@ -124,7 +124,8 @@ internal static class FieldText
         var label = parameter.Name == "every" ? parameter.Name : LabelOf(parameter.Name);
         return parameter switch
         {
-            { Name: For or AgentAction.ReturnAfter } when DurationText.IsNone(value) => " for good",
+            { Name: For or AgentAction.ReturnAfter } when DurationText.IsNone(value) =>
+                " until undone",
             { Name: For or AgentAction.ReturnAfter } => $" for {value}",
             { IsPositional: true } => $": {value}",
             { Type: ParameterType.Flag } when line.Arguments.Flag(parameter.Name) => $", {label}",

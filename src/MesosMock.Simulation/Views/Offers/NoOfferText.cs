@@ -52,7 +52,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
         NoOfferCause.Fault => OfFault(),
         NoOfferCause.OffersStopped => OfStoppedOffers(),
         NoOfferCause.Disconnected => new(
-            "unsubscribed",
+            "no framework",
             $"{OfferWords.NameOf(role.Framework)} is disconnected",
             "SUBSCRIBE ends that")
         {
