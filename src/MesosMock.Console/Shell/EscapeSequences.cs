@@ -30,8 +30,12 @@ internal static class EscapeSequences
             Divert(net, SplitAlt, key => key.KeyChar, KeyInfoOf, time),
 
         // The console of Windows reports keys and clicks as whole records.
-        _ => () => { },
+        _ => DoNothing,
     };
+
+    private static void DoNothing()
+    {
+    }
 
     /// <summary>Puts a joiner between the queue that the driver fills and the parser.</summary>
     private static Action Divert<T>(

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.RegularExpressions;
+using MesosMock.Scenarios.Files;
 
 namespace MesosMock.EndToEndTests.Documentation;
 
@@ -117,7 +118,7 @@ public sealed partial class PageTests
         var blocks = Pages.Blocks
             .Where(one => one is { IsToml: true, Excuse: null })
             .Where(one => one.OtherTest
-                is not ("ScenarioTests" or "GradeTests" or "TestingManualTests"))
+                is not ("ScenarioTests" or "GradeTests" or "TestingManualTests" or "PageTests"))
             .ToArray();
 
         var problems = blocks.SelectMany(block => ConfigurationLoader
@@ -125,6 +126,17 @@ public sealed partial class PageTests
 
         Assert.NotEmpty(blocks);
         Assert.Empty(problems);
+    }
+
+    [Fact]
+    public void The_documented_talk_is_valid()
+    {
+        var block = Pages.Blocks.Single(one => one.OtherTest == nameof(PageTests));
+
+        var talk = TalkReader.Read(block.Place, block.Text, new(["board", "timeline"], []));
+
+        Assert.Empty(talk.Problems);
+        Assert.Equal(3, talk.Script?.Steps.Count);
     }
 
     [Fact]

@@ -7,7 +7,8 @@ public sealed class SuggestionTerminalTests
 {
     [FactWith("tmux")]
     public Task Following_the_suggestions_finds_each_bug_of_the_demo() => Task.WhenAll(
-        FindAsync("1", "drop a task", "the process has exited"),
+        // A launch on an agent that has just been cut off gets TASK_DROPPED, too.
+        FindAsync("1", "drop a task|partition a task's agent", "the process has exited"),
         FindAsync("2", "fail a task", "1 task still missing"),
         FindAsync("3", "disconnect the framework", "demo launched the same work twice"),
         FindAsync("4", "fail a task", "calls a second"),
@@ -30,8 +31,8 @@ public sealed class SuggestionTerminalTests
             await screen.PressAsync("Space");
         }
 
-        Assert.Equal(experiment, played);
         await screen.WaitForMatchAsync($"✖ fail: .*{reason}");
+        Assert.Matches($"^({experiment})$", played);
     }
 
     /// <returns>The experiment that follows the one just played; null after a failed verdict.
