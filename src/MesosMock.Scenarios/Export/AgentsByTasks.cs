@@ -34,6 +34,13 @@ internal sealed class AgentsByTasks
         LinkByAgent(onAgents.Where(action => !action.FailsGroup && !action.Parsed.EndsTasks));
     }
 
+    /// <inheritdoc cref="ExportScope.StalledApp"/>
+    public string? StalledApp { get; init; }
+
+    /// <returns>Null unless the story's problem is about the new jobs of an app.</returns>
+    public static string? FindStalledApp(ActionStory? story) =>
+        FindProblem(story) is { IsOfFlow: true, App: var app } ? app : null;
+
     public static bool HasHarm(ActionStory story) => FindProblem(story) is not null
         || story.Judgement is { IsRemarkable: true };
 
@@ -151,9 +158,16 @@ internal sealed class AgentsByTasks
         && (named.Contains(task.Id) || named.Contains(task.Name));
 
     /// <summary>A task that the verdict names counts more than one without a replacement, which may
-    /// have finished after all.</summary>
-    private static int RateBlame(TaskIdentity task, ActionStory? story) =>
-        (IsNamed(task, story) ? 2 : 0) + (story?.OpenTasks.Contains(task.Id) is true ? 1 : 0);
+    /// have finished after all. A verdict on the flow names no task, but an app.</summary>
+    private static int RateBlame(TaskIdentity task, ActionStory? story)
+    {
+        var isSuspect = story?.OpenTasks.Contains(task.Id) is true
+            || IsOf(FindStalledApp(story), task);
+        return (IsNamed(task, story) ? 2 : 0) + (isSuspect ? 1 : 0);
+    }
+
+    private static bool IsOf(string? app, TaskIdentity task) =>
+        app is not null && WorkLikeness.TitleOf(task.Name) == app;
 
     /// <summary>Finds the failure of each repair, and the agents that keep their ids.</summary>
     private void LinkByAgent(IEnumerable<DoneAction> actions)
@@ -214,6 +228,7 @@ internal sealed class AgentsByTasks
         var services = tasks.FindAll(task => !_start.Jobs.IsJob(task));
         var blamed = tasks.Where(task => RateBlame(task, story) > 0)
             .MaxBy(task => RateBlame(task, story))
+            ?? tasks.FindLast(task => IsOf(StalledApp, task))
             ?? tasks.Where(task => _replicas.Contains(task.Replica))
                 .MaxBy(task => task.IsReplacement);
         var main = blamed ?? services.FirstOrDefault() ?? tasks[^1];

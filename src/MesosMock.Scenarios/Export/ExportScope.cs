@@ -16,6 +16,14 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     /// them.</summary>
     public IReadOnlySet<int> Replicas { get; private init; } = new HashSet<int>();
 
+    /// <summary>The app whose flow of jobs has stopped or slowed in the chosen story; null for
+    /// none.</summary>
+    public string? StalledApp { get; private init; }
+
+    /// <summary>The numbers of the earlier stories that <see cref="Repetitions"/> has found.
+    /// </summary>
+    private HashSet<long> Repeated { get; init; } = [];
+
     /// <summary>The failures that are repeated of each ratio, rule or fault in the story's
     /// background, by the number of its story.</summary>
     private Dictionary<long, StoryHit[]> BackgroundHits { get; init; } = [];
@@ -39,7 +47,8 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
         var works = (open is [] ? own : open).Select(WorkOf).ToHashSet();
         var earlier = view.Stories.Where(other =>
             other.Sequence < story.FirstEntry && other.Told.Select(WorkOf).Any(works.Contains));
-        var actions = overlapping.Union(earlier)
+        var repetitions = Repetitions.Find(story, tested, view);
+        var actions = overlapping.Union(earlier).Union(repetitions)
             .SelectMany(chosen => chosen.Related.Append(chosen.Sequence))
             .ToHashSet();
         var replicas = works.Select(work => work.Replica).ToHashSet();
@@ -49,6 +58,8 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
         {
             Tested = tested,
             Replicas = replicas,
+            StalledApp = AgentsByTasks.FindStalledApp(story),
+            Repeated = [.. repetitions.Select(one => one.Sequence)],
             BackgroundHits = sources.ToDictionary(
                 source => source.Sequence,
                 source => background.FindNeeded(source, replicas).ToArray()),
@@ -134,7 +145,7 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
     /// <summary>Whether a story's failure of a replica may have led to what is tested.</summary>
     public bool IsPartOfCause(long story, int replica) =>
         !IsPreparation(story) || Stories.Any(own => own.Sequence == story)
-        || Replicas.Contains(replica);
+        || Replicas.Contains(replica) || Repeated.Contains(story);
 
     /// <summary>Counts the earlier actions' stories that the export omits. Reproducing the bug may
     /// still need them.</summary>

@@ -73,7 +73,10 @@ internal sealed class StepList
         var exported = actions.FindAll(IsExported);
         _jumps = exported.FindAll(action => action.Facts.TimeJump > TimeSpan.Zero);
         var agents = view.Options.Agents.Sum(group => group.Count);
-        _agents = new AgentsByTasks(exported, agents, scope.FindBlamedReplicas(view), start);
+        _agents = new AgentsByTasks(exported, agents, scope.FindBlamedReplicas(view), start)
+        {
+            StalledApp = scope.StalledApp,
+        };
         _names = new LastingNames(run, view, start, exported, _agents);
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))

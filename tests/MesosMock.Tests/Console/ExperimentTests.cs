@@ -183,6 +183,21 @@ public sealed class ExperimentTests
     }
 
     [Theory]
+    [InlineData(Leak.AgentOfDroppedTask)]
+    [InlineData(Leak.PlaceOfUnreachableJob)]
+    public async Task The_export_of_what_the_repetitions_have_found_shows_the_bug(Leak leak)
+    {
+        var console = Open(MixedFramework.Start(leak));
+        Follow(console);
+        console.Press("N").Wait(1);
+
+        await RepetitionExportTests.AssertTellsApartAsync(
+            console.Run.ExportFailed(),
+            MixedFramework.TraitsOf(leak),
+            MixedFramework.TraitsOf(Leak.None));
+    }
+
+    [Theory]
     [InlineData(Bug.IgnoresFailed, "fail a task")]
     [InlineData(Bug.RelaunchesWhenSubscribed, "disconnect the framework")]
     [InlineData(Bug.KeepsReplacedTasks, "partition a task's agent")]

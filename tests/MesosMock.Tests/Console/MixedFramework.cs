@@ -42,13 +42,14 @@ internal sealed class MixedFramework(
         {
             TaskRules = [new() { Match = "task(job-*)", RunFor = runTime }],
         };
-        var traits = new FrameworkTraits
-        {
-            Create = (master, own, store) => new MixedFramework(master, own, store, leak),
-        };
         var options = cluster.KeepingTasksRunning().StartingTasksQuickly();
-        return new(traits, new MasterServerOptions { Cluster = options }, seconds: 40);
+        return new(TraitsOf(leak), new MasterServerOptions { Cluster = options }, seconds: 40);
     }
+
+    public static FrameworkTraits TraitsOf(Leak leak) => new()
+    {
+        Create = (master, traits, store) => new MixedFramework(master, traits, store, leak),
+    };
 
     protected override void OnTick()
     {

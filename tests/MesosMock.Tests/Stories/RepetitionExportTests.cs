@@ -1,0 +1,69 @@
+using System.Text.RegularExpressions;
+using MesosMock.Tests.Grading;
+
+namespace MesosMock.Tests.Stories;
+
+/// <summary>A framework that has survived a failure before may need all of them to show its bug.
+/// So the export of the last one is red with the bug, and green without it.</summary>
+[Trait(Tier.Name, Tier.Verdicts)]
+public sealed class RepetitionExportTests
+{
+    [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    public async Task A_bug_that_needs_failures_of_several_tasks_shows_in_the_export()
+    {
+        var buggy = new FrameworkTraits { ForgottenFailure = 3 };
+        var run = new HandRun(buggy);
+        foreach (var work in Enumerable.Range(0, 3))
+        {
+            run.Act($"tasks force task(work-{work}) FAILED", 40);
+        }
+
+        await AssertTellsApartAsync(run.ExportFailed(), buggy, new());
+    }
+
+    [Fact]
+    public async Task A_bug_that_needs_several_silent_streams_shows_in_the_export()
+    {
+        var buggy = new FrameworkTraits { DiesAt = (Mishap.Silence, 3) };
+        var run = new HandRun(buggy);
+        for (var i = 0; i < 3; i++)
+        {
+            run.Act("frameworks silence all", 150);
+        }
+
+        await AssertTellsApartAsync(run.ExportFailed(), buggy, new());
+    }
+
+    [Theory]
+    [InlineData("db-0 DROPPED;web-0 FAILED;web-1 DROPPED", 1)]
+    [InlineData("db-0 DROPPED;web-0 DROPPED;web-2 FAILED;web-1 DROPPED", 3)]
+    public void Earlier_failures_are_exported_only_if_the_same_app_has_survived_one_like_them(
+        string failures, int steps)
+    {
+        string[] names = ["db-0", "web-0", "web-1", "web-2"];
+        var run = new HandRun(new FrameworkTraits
+        {
+            NameOf = work => names[work[^1] - '0'],
+            Deploys = (1, "work-3"),
+            ForgottenWork = "work-2",
+        });
+        foreach (var words in failures.Split(';').Select(failure => failure.Split(' ')))
+        {
+            run.Act($"tasks force task({words[0]}) {words[1]}", 40);
+        }
+
+        Assert.Equal(steps, Regex.Count(run.ExportFailed(), "do = "));
+    }
+
+    internal static async Task AssertTellsApartAsync(
+        string export, FrameworkTraits buggy, FrameworkTraits correct)
+    {
+        var withBug = await HandRun.PlayAsync(export, buggy);
+        var withoutBug = await HandRun.PlayAsync(export, correct);
+
+        Assert.True(
+            (withBug.Verdict, withoutBug.Verdict) == (Verdict.Fail, Verdict.Pass),
+            $"{TextReport.Summarize(withBug)}\n{TextReport.Summarize(withoutBug)}\n{export}");
+    }
+}
