@@ -171,8 +171,10 @@ internal sealed class SettingOverrides(Simulator simulator)
     }
 
     /// <summary>Takes back what was set since each setting last had a permanent value.</summary>
-    public void ReturnTo(IReadOnlyList<SettingValue> values)
+    /// <returns>The new entries, for the values that no earlier action has set.</returns>
+    public List<SettingEntry> ReturnTo(IReadOnlyList<SettingValue> values)
     {
+        List<SettingEntry> added = [];
         foreach (var value in values)
         {
             while (Entries.FindNewest(value.Key) is { } newest
@@ -181,13 +183,15 @@ internal sealed class SettingOverrides(Simulator simulator)
                 Entries.Remove(newest);
             }
 
-            if (Entries.FindNewest(value.Key) is null)
+            if (Entries.FindNewest(value.Key) is null
+                && Add(value, until: null, every: null) is { } entry)
             {
-                Add(value, until: null, every: null);
+                added.Add(entry);
             }
         }
 
         Apply();
+        return added;
     }
 
     public void End(List<SettingEntry> ended)

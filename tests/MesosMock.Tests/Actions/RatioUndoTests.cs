@@ -24,6 +24,18 @@ public sealed class RatioUndoTests
     }
 
     [Fact]
+    public void Undo_ends_the_value_that_follows_a_time_for_a_permanent_ratio()
+    {
+        _cluster.Act("ratio set failed=0.5");
+        _cluster.Act("ratio set failed=0.5 for 30s then=0.2");
+        _cluster.Advance(60);
+
+        _cluster.Act("undo");
+
+        Assert.Equal(0, _cluster.Cluster.View.Ratios.RatioTaskFailed);
+    }
+
+    [Fact]
     public void A_ratio_is_refused_if_the_sum_would_exceed_1_once_temporary_values_end()
     {
         _cluster.Act("ratio set failed=0.8");

@@ -175,8 +175,8 @@ internal sealed class SetRatios : ClusterAction
         // A time for a value that is permanent already ends a trial, which no undo brings back.
         var endsTrial = laterValues.ToLookup(later => HasValue(
             overrides.Lasting, changes.First(change => change.Key == later.Key)));
-        overrides.ReturnTo([.. endsTrial[true]]);
-        var entries = overrides.Set([.. endsTrial[false]], span: null);
+        var entries = overrides.ReturnTo([.. endsTrial[true]]);
+        entries.AddRange(overrides.Set([.. endsTrial[false]], span: null));
         entries.AddRange(overrides.Set(changes, span, every));
         context.Details.Settings = new(keys, before, overrides.Active)
         {
