@@ -282,4 +282,23 @@ internal static class RecordCopies
     private static TaskId? ToTaskId(string? id) => id is null ? null : new(id);
 
     private static OperationId? ToOperationId(string? id) => id is null ? null : new(id);
+
+    public static ActiveChange Of(ViewCodec codec, ActiveChange? source) =>
+        new(codec.Number(source?.Kind), codec.Text(source?.Text), codec.Text(source?.EndLine))
+        {
+            SharedText = codec.Text(source?.SharedText),
+            Action = codec.NumberOrNull(source?.Action),
+            IsEndedByUndo = codec.Flag(source?.IsEndedByUndo),
+            Until = codec.NumberOrNull(source?.Until),
+            Note = codec.Text(source?.Note),
+            Condition = codec.Number(source?.Condition),
+            IsPause = codec.Flag(source?.IsPause),
+            Rule = codec.Number(source?.Rule),
+            Ratio = codec.PartOrNull(source?.Ratio, CopyCause),
+            LineBesideHeal = codec.TextOrNull(source?.LineBesideHeal),
+            ConfiguredText = codec.TextOrNull(source?.ConfiguredText),
+        };
+
+    private static RatioCause CopyCause(ViewCodec codec, RatioCause? source) =>
+        new(codec.Text(source?.Part), codec.Text(source?.Whole));
 }

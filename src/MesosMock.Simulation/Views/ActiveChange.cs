@@ -46,26 +46,6 @@ internal sealed record ActiveChange(ActiveChangeKind Kind, string Text, string E
     /// <summary>The text of the configuration's ratio, which is left after those actions; null if
     /// nothing is.</summary>
     public string? ConfiguredText { get; init; }
-
-    /// <inheritdoc cref="ViewCodec"/>
-    public static ActiveChange Copy(ViewCodec codec, ActiveChange? source) =>
-        new(codec.Number(source?.Kind), codec.Text(source?.Text), codec.Text(source?.EndLine))
-        {
-            SharedText = codec.Text(source?.SharedText),
-            Action = codec.NumberOrNull(source?.Action),
-            IsEndedByUndo = codec.Flag(source?.IsEndedByUndo),
-            Until = codec.NumberOrNull(source?.Until),
-            Note = codec.Text(source?.Note),
-            Condition = codec.Number(source?.Condition),
-            IsPause = codec.Flag(source?.IsPause),
-            Rule = codec.Number(source?.Rule),
-            Ratio = codec.PartOrNull(source?.Ratio, CopyCause),
-            LineBesideHeal = codec.TextOrNull(source?.LineBesideHeal),
-            ConfiguredText = codec.TextOrNull(source?.ConfiguredText),
-        };
-
-    private static RatioCause CopyCause(ViewCodec codec, RatioCause? source) =>
-        new(codec.Text(source?.Part), codec.Text(source?.Whole));
 }
 
 /// <summary>In the order of the list.</summary>

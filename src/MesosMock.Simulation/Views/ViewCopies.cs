@@ -46,7 +46,7 @@ internal sealed partial class ClusterView
         Timeline = codec.PartOrNull(source?.Timeline, TimelineCopies.Of);
         Tested = codec.PartOrNull(source?.Tested, ExpectationCopies.CopyTested);
         Health = codec.List(source?.Health, HealthCopies.Of);
-        ActiveChanges = codec.List(source?.ActiveChanges, ActiveChange.Copy);
+        ActiveChanges = codec.List(source?.ActiveChanges, RecordCopies.Of);
         Origin = codec.Part(source?.Origin, SchedulerCopies.CopyOrigin);
         Played = codec.PartOrNull(source?.Played, SchedulerCopies.CopyPlayed);
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);

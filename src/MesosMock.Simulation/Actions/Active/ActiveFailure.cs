@@ -79,17 +79,17 @@ internal static class ActiveFailures
     public static IReadOnlyList<ActiveChange> Describe(Simulator simulator, SchedulerState? process)
     {
         var groups = Kinds.SelectMany(findAll => findAll(simulator))
-            .Concat(StoppedProcess.Find(process))
             .GroupBy(failure => failure.FindLook(simulator))
             .Where(group => group.Key is not null)
             .ToList();
         if (groups is [])
         {
-            return [];
+            return DescribeProcess(process);
         }
 
         var owners = simulator.Actions.History.FindOwners();
-        var changes = groups.SelectMany(group => DescribeByAction([.. group], owners, simulator));
+        var changes = groups.SelectMany(group => DescribeByAction([.. group], owners, simulator))
+            .Concat(DescribeProcess(process));
         return [.. changes.OrderBy(one => one.Kind).ThenByDescending(one => one.Condition)];
     }
 
@@ -106,6 +106,21 @@ internal static class ActiveFailures
         }
 
         return healed;
+    }
+
+    /// <summary>The framework's own process may be paused or killed. No record has that state, so
+    /// no action may depend on it: only a key chooses the line that ends it.</summary>
+    private static ActiveChange[] DescribeProcess(SchedulerState? process)
+    {
+        return process switch
+        {
+            SchedulerState.Paused => [ChangeOf("framework paused", SchedulerActions.Resume)],
+            SchedulerState.Killed => [ChangeOf("framework killed", SchedulerActions.Restart)],
+            _ => [],
+        };
+
+        static ActiveChange ChangeOf(string text, string endLine) =>
+            new(ActiveChangeKind.Scheduler, text, endLine) { LineBesideHeal = endLine };
     }
 
     private static IEnumerable<ActiveChange> DescribeByAction(

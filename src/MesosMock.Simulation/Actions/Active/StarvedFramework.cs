@@ -39,28 +39,3 @@ internal sealed record StarvedFramework(Framework Framework, Timer? Pause) : Act
         frameworks.ForEach(framework => FrameworkAction.ResumeOffers(framework, context.Simulator));
     }
 }
-
-/// <summary>The framework's own process is paused or killed. No record has that state, so no action
-/// may depend on it: only a key chooses the line that ends it.</summary>
-internal sealed record StoppedProcess(SchedulerState State) : ActiveFailure
-{
-    private string EndLine =>
-        State == SchedulerState.Paused ? SchedulerActions.Resume : SchedulerActions.Restart;
-
-    public static IEnumerable<ActiveFailure> Find(SchedulerState? state) =>
-        state is SchedulerState.Paused or SchedulerState.Killed
-            ? [new StoppedProcess(state.Value)]
-            : [];
-
-    /// <summary>It exists only while a snapshot is taken.</summary>
-    public override bool Acts(Simulator simulator) => true;
-
-    public override ActiveChange Describe(IReadOnlyList<ActiveFailure> alike, Simulator simulator)
-    {
-        var text = State == SchedulerState.Paused ? "framework paused" : "framework killed";
-        return new(ActiveChangeKind.Scheduler, text, EndLine) { LineBesideHeal = EndLine };
-    }
-
-    public override void End(IReadOnlyList<ActiveFailure> all, ActionContext context) =>
-        context.Simulator.Actions.Run(EndLine, context);
-}
