@@ -25,7 +25,7 @@ internal sealed class MixedFramework(
     : FlawedClient(master, traits, store)
 {
     private const int JobsMax = 3;
-    private const double JobInterval = 5;
+    private const double JobInterval = 4;
 
     private readonly List<string> _waiting = ["web-0", "web-1", "web-2", "db-0", "db-1"];
     private readonly Dictionary<TaskId, (string Name, AgentId Agent)> _tasks = [];
@@ -35,9 +35,9 @@ internal sealed class MixedFramework(
     private int _launches;
     private double _reconcileAt = Never;
 
-    public static HandRun Start(Leak leak)
+    public static HandRun Start(Leak leak, double jobSeconds = 7)
     {
-        var runTime = DurationDistribution.Constant(TimeSpan.FromSeconds(7));
+        var runTime = DurationDistribution.Constant(TimeSpan.FromSeconds(jobSeconds));
         var cluster = TestCluster.Options(agents: 4) with
         {
             TaskRules = [new() { Match = "task(job-*)", RunFor = runTime }],

@@ -323,7 +323,8 @@ internal sealed class JobAccount(JobAccounts accounts)
         job.Add(launch);
         LaunchedAt = now;
         Start(launch);
-        Flow.Add(now, RunningJobs, newJob: launch.IsRetry ? null : launch.Name);
+        var newJob = launch.IsRetry ? null : launch.Name;
+        Flow.Add(now, RunningJobs, accounts.IsAmidFailure, newJob);
         if (_lost.Count > 0)
         {
             Waits.OnLaunchAhead(launch);
@@ -422,7 +423,8 @@ internal sealed class JobAccount(JobAccounts accounts)
         launch.Fate = fate;
         launch.EndedAt = now;
         Waits.OnEnd(launch);
-        Flow.Add(now, RunningJobs, isFinish: fate == JobFate.Finished);
+        var isAmidFailure = accounts.IsAmidFailure || fate == JobFate.Lost;
+        Flow.Add(now, RunningJobs, isAmidFailure, isFinish: fate == JobFate.Finished);
         if (fate == JobFate.Lost)
         {
             launch.NoteProgram();

@@ -31,6 +31,9 @@ internal sealed class JobAccounts(Simulator simulator)
     /// <summary>How much simulated time passes in the real time of a framework.</summary>
     public double Speed => simulator.Clock.Speed;
 
+    /// <inheritdoc cref="IInjectedFailures.IsFollowing"/>
+    public bool IsAmidFailure => simulator.Observers.Failures.IsFollowing;
+
     public bool HasLostAgent => _lostAgents.Count > 0;
 
     private bool AreAllStatedJobs

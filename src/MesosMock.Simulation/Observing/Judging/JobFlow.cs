@@ -27,6 +27,11 @@ internal sealed class JobFlow
     private readonly Queue<FlowEvent> _events = new();
     private bool _hasFinish;
     private long _laterJobs;
+    private long _eventsSinceFailure;
+
+    // How many jobs ran side by side before the failures among the events; null if unknown. More
+    // than that may run only until the backlog of those failures is gone.
+    private int? _usualLevel;
 
     /// <summary>Whether new jobs have kept following finished ones.</summary>
     public bool HasFlowed => _laterJobs >= LaterJobsMin;
@@ -39,10 +44,23 @@ internal sealed class JobFlow
 
     /// <param name="at">The present.</param>
     /// <param name="live">How many jobs run now.</param>
+    /// <param name="isAmidFailure">Whether a failure may be holding jobs up.</param>
     /// <param name="newJob">The name of the job that has begun; null for none.</param>
     /// <param name="isFinish">Whether a job has finished.</param>
-    public void Add(Instant at, int live, string? newJob = null, bool isFinish = false)
+    public void Add(
+        Instant at, int live, bool isAmidFailure, string? newJob = null, bool isFinish = false)
     {
+        if (isAmidFailure && _eventsSinceFailure > 0)
+        {
+            _usualLevel ??= FindUsualLevel(until: at);
+        }
+
+        _eventsSinceFailure = isAmidFailure ? 0 : _eventsSinceFailure + 1;
+        if (_eventsSinceFailure >= EventsMax)
+        {
+            _usualLevel = null;
+        }
+
         _hasFinish |= isFinish;
         _laterJobs += _hasFinish && newJob is not null ? 1 : 0;
         BeganAt = newJob is null ? BeganAt : at;
@@ -82,14 +100,13 @@ internal sealed class JobFlow
         var span = begins[^1].At - begins[0].At;
         var gap = begins.Zip(begins.Skip(1), (first, next) => next.At - first.At).Max();
         var most = events.Max(one => one.Live);
-        var ends = events.Skip(1).Select(one => one.At).Append(until);
-        var work = events.Zip(ends, (one, end) => one.Live * (end - one.At).TotalSeconds).Sum();
         var isRefilled = events.SkipWhile(one => !one.IsFinish).Any(one => one.Live == most);
-        var isEven = isRefilled && work >= EvenShare * most * (until - events[0].At).TotalSeconds;
+        var isEven = isRefilled && FindAverageLevel(until) >= EvenShare * most;
+        var level = isEven ? Math.Min(most, _usualLevel ?? most) : 0;
         var first = begins.Count - later;
         var usual = first > 0 ? span / later : span / (later - 1);
 
-        return new(begins[^1].NewJob ?? "", begins[^1].At, usual, gap, isEven ? most : 0);
+        return new(begins[^1].NewJob ?? "", begins[^1].At, usual, gap, level);
     }
 
     /// <summary>The pace of each app whose jobs have begun regularly beside those of another app,
@@ -127,6 +144,22 @@ internal sealed class JobFlow
 
     public bool HasFinishSince(Instant since) => _events.Any(one => one.IsFinish && one.At > since);
 
+    private int? FindUsualLevel(Instant until) => FindPace(until) switch
+    {
+        null => null,
+        { Level: > 0 and var level } => level,
+        _ => (int)Math.Ceiling(FindAverageLevel(until)),
+    };
+
+    private double FindAverageLevel(Instant until)
+    {
+        var events = _events.TakeWhile(one => one.At < until).ToList();
+        var ends = events.Skip(1).Select(one => one.At).Append(until);
+        var work = events.Zip(ends, (one, end) => one.Live * (end - one.At).TotalSeconds).Sum();
+
+        return work / (until - events[0].At).TotalSeconds;
+    }
+
     private static JobPace? FindRegularPace(List<FlowEvent> begins)
     {
         if (begins.Count < RegularJobsMin)
@@ -150,7 +183,8 @@ internal sealed class JobFlow
 /// <param name="BeganAt">When that began.</param>
 /// <param name="Usual">The average time from one job to the next; zero if unknown.</param>
 /// <param name="Gap">The longest such time.</param>
-/// <param name="Level">How many jobs ran side by side; 0 unless that number was even.</param>
+/// <param name="Level">How many jobs ran side by side, apart from the backlog of a failure; 0
+/// unless that number was even.</param>
 internal sealed record JobPace(
     string Newest, Instant BeganAt, TimeSpan Usual, TimeSpan Gap, int Level)
 {
