@@ -36,6 +36,8 @@ internal sealed class ServiceAccount(Framework framework)
     /// <summary>The ended copies, and then the open ones.</summary>
     public IEnumerable<ServiceCopy> Copies => _endedCopies.Concat(_openCopies.Values.Distinct());
 
+    public KnownDuplicates Duplicates { get; } = new();
+
     /// <summary>Whether a task has come back, and its framework has not answered that yet.
     /// </summary>
     public bool HasOpenReturn => _returnsByApp.Count > 0;
@@ -208,6 +210,7 @@ internal sealed class ServiceAccount(Framework framework)
         }
 
         var now = simulator.Now;
+        var duplicateSince = Duplicates.FindSince(task);
         Leave(task);
         var copy = FindCopy(task) is { } own && Explains(own, now, simulator)
             ? own
@@ -223,7 +226,8 @@ internal sealed class ServiceAccount(Framework framework)
         }
         else if (!HasLostPodMember(task))
         {
-            Keep(_kills, DescribeKill(task, copy, simulator), kill => (kill.At, kill.Task));
+            var kill = DescribeKill(task, copy, simulator) with { DuplicateSince = duplicateSince };
+            Keep(_kills, kill, kept => (kept.At, kept.Task));
             if (_liveByApp.TryGetValue(task.App, out var count))
             {
                 _liveByApp[task.App] = count with { AfterKill = count.Live };
@@ -378,6 +382,7 @@ internal sealed class ServiceAccount(Framework framework)
 
         task.IsInServiceAccount = false;
         AddToApp(task, -1);
+        Duplicates.Remove(task);
         if (_liveByName.Remove(task.Info.Name, out var namesakes) && namesakes.Count > 1)
         {
             var copy = FindCopy(task);
@@ -480,6 +485,9 @@ internal sealed record ServiceKill(ClusterTask Task, Instant At)
     /// <summary>The task with its namesake, if the KILL has ended their overlap; else null.
     /// </summary>
     public ServiceCopy? Copy { get; init; }
+
+    /// <inheritdoc cref="KnownDuplicates.FindSince"/>
+    public Instant? DuplicateSince { get; init; }
 
     /// <summary>Whether the task had been starting for long.</summary>
     public bool WasStuck { get; init; }

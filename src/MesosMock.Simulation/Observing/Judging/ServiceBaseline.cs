@@ -48,8 +48,9 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
         Simulator simulator)
     {
         var now = simulator.Now;
+        var account = simulator.Observers.ServicesOf(framework);
         var census = learnsWork ? new WorkCensus(simulator, IsOfPresentWork) : null;
-        var baseline = new ServiceBaseline(simulator.Observers.ServicesOf(framework), now)
+        var baseline = new ServiceBaseline(account, now)
         {
             Agents = services is [] ? [] : simulator.AgentTable.All.Where(IsActive).ToHashSet(),
             Known = census?.ToKnownWork(),
@@ -60,6 +61,7 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
 
         bool IsOfPresentWork(ClusterTask task) =>
             task.Framework.Id == framework.Id && isService(task)
+            && !account.Duplicates.IsSurplus(task)
             && (task.OverAt is not { } overAt || overAt >= now || task.State == TaskState.Running);
     }
 
@@ -78,12 +80,13 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
         Simulator simulator)
     {
         var wanted = services.Where(IsWanted).ToLookup(task => task.App);
-        var kills = Account.Kills.ToLookup(kill => kill.Task.App);
+        var ofWanted = Account.Kills.Where(kill => kill.DuplicateSince is null).ToList();
+        var kills = ofWanted.ToLookup(kill => kill.Task.App);
 
         // An earlier failure has lost these, and the framework may still replace them.
         var owed = framework.Succession.Unreplaced.Where(isService).ToLookup(task => task.App);
         var pause = Steadiness.LearningTime * simulator.Clock.Speed;
-        var justKilled = Account.Kills.Where(kill => At - kill.At < pause && isService(kill.Task));
+        var justKilled = ofWanted.Where(kill => At - kill.At < pause && isService(kill.Task));
         var names = wanted.Select(app => app.Key)
             .Union(owed.Select(app => app.Key))
             .Union(justKilled.Select(kill => kill.Task.App));
@@ -107,10 +110,10 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
         }
     }
 
-    /// <summary>A returned task is no further service if it is known as a copy.
-    /// </summary>
+    /// <summary>A task is no further service if it is known as a copy.</summary>
     private bool IsWanted(ClusterTask task) =>
         task is { IsKillAsked: false, State: not TaskState.Killing }
+        && !Account.Duplicates.IsSurplus(task)
         && FindReturn(task) is not ({ Newer.Replaces.IsCertain: true } or { WasSurplus: true });
 
     private ServiceCopy? FindReturn(ClusterTask task) =>

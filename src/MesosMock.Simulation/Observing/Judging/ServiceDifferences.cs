@@ -244,7 +244,9 @@ internal sealed class ServiceDifferences
     {
         foreach (var kill in Account.Kills.Where(kill => kill.At >= _baseline.At))
         {
-            if (view.IsService(kill.Task))
+            // The baseline has counted such a task's work once, and another task still does it.
+            var wasDuplicate = kill.DuplicateSince <= _baseline.At;
+            if (view.IsService(kill.Task) && !wasDuplicate)
             {
                 AppOf(kill.Task, out _).Kills.Add(kill);
             }

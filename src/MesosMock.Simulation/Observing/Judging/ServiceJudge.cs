@@ -133,6 +133,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             _rulings = _found.All.ConvertAll(difference => (difference, rules.Rule(difference)));
             IsByNumber = !view.TakesCensus || _found.Apps.Any(IsOnlyCounted);
             Baseline.Account.OnSurplus(_found.Returned);
+            NoteDuplicates(rules);
             FollowGrowth(tasks);
             _ruledFor = state;
         }
@@ -212,6 +213,31 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
         return apps.Sum(app => hasStatedHealth || open.Contains(app)
             ? Math.Max(app.Wanted.Least, Math.Min(app.Live.Count + app.Lack, app.Wanted.Most))
             : app.Live.Count);
+    }
+
+    /// <summary>Keeps the copies that the framework must kill out of later baselines. The account
+    /// itself knows those that have come back.</summary>
+    private void NoteDuplicates(ServiceRules rules)
+    {
+        if (rules.Settings.OnlyWatches)
+        {
+            return;
+        }
+
+        var twice = _rulings.Where(one => one.Difference is
+            { Kind: DifferenceKind.Twice, Tasks: [.., { IsLaunchedAmidFailure: true }] });
+        foreach (var (difference, ruling) in twice)
+        {
+            var isReturn = difference.Tasks.Any(ServiceDifferences.HasComeBack);
+            if (ruling.Kind == RulingKind.Pass || isReturn)
+            {
+                Baseline.Account.Duplicates.Remove(difference.Tasks);
+            }
+            else
+            {
+                Baseline.Account.Duplicates.Add(difference.Tasks, simulator.Now);
+            }
+        }
     }
 
     /// <summary>Once an app has grown as the table allows, it must keep its new tasks, too.
