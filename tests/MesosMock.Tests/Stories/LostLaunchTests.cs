@@ -29,6 +29,22 @@ public sealed class LostLaunchTests
         Assert.Matches($"^{run.Cluster.View.Faults[0].Fired} launch(es)? lost", story.End);
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("known_to_master=true")]
+    public void Each_is_one_hit_in_the_table_of_verdicts(string keys)
+    {
+        var run = new HandRun(new FrameworkTraits(Purpose: Purpose.Autoscaler));
+        var console = new PlayedConsole(run: run);
+
+        run.Act($"fault add launch.lost --for 60s {keys}", 40);
+        var table = console.Wait(0).Press("W").Screen;
+
+        Assert.NotEqual(0, run.Cluster.View.Faults[0].Fired);
+        Assert.Equal(run.Cluster.View.Faults[0].Fired, run.Stories[0].TasksHit);
+        Assert.DoesNotContain("no harm", table);
+    }
+
     [Fact]
     public void The_timeline_has_a_row_for_them_and_names_a_ratio_in_words()
     {

@@ -126,7 +126,8 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// message, which no scenario can repeat.</summary>
     public bool NeedsMessageChange { get; init; }
 
-    /// <summary>How many tasks the failure has ended or made unreachable.</summary>
+    /// <summary>How many tasks the failure has ended or made unreachable, or whose launch it has
+    /// lost.</summary>
     public int TasksHit { get; init; }
 
     /// <summary>The time from the failure until the work that it has hit ran again, or else until

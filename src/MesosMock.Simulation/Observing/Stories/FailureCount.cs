@@ -24,15 +24,19 @@ internal sealed class FailureCount(Simulator simulator)
 
     private int _gapsOfTasks;
     private int _open;
+
+    // The lost launches of which no task's failure has told since.
     private int _lostLaunches;
+    private int _failedTasks;
     private TimeSpan _shortest = TimeSpan.MaxValue;
     private Instant? _backAt;
 
     /// <summary>The failures of tasks and of streams.</summary>
     public int Count { get; private set; }
 
-    /// <summary>The failures of tasks. An unreachable task that is then gone counts once.</summary>
-    public int Tasks { get; private set; }
+    /// <summary>The failures of tasks, and the lost launches. A task that is unreachable, or whose
+    /// launch is lost, and that then ends counts once.</summary>
+    public int Tasks => _failedTasks + _lostLaunches;
 
     /// <summary>Whether a fault has hit a task, which need not have failed.</summary>
     public bool HasTouchedTask { get; set; }
@@ -61,9 +65,9 @@ internal sealed class FailureCount(Simulator simulator)
     public Instant? BackAt => _gapsOfTasks == 0 ? _backAt : null;
 
     /// <summary>Such as <c>6 tasks hit, 5 recovered</c>.</summary>
-    public string Summary => Count == Tasks
+    public string Summary => AddLosses(Count == _failedTasks
         ? $"{Counts.Of(Count, "task")} hit, {Count - _open:N0} recovered"
-        : $"{Counts.Of(Count, "failure")}, recovered from {Count - _open:N0}";
+        : $"{Counts.Of(Count, "failure")}, recovered from {Count - _open:N0}");
 
     /// <summary>Such as <c>5 of 6 recovered, in 0.6 s to 8.0 s</c>.</summary>
     public string Text
@@ -73,11 +77,11 @@ internal sealed class FailureCount(Simulator simulator)
             var count = $"{Count - _open:N0} of {Count:N0} recovered";
             if (Longest is not { } longest)
             {
-                return count;
+                return AddLosses(count);
             }
 
             string[] range = [SpanText.Tenths(_shortest), SpanText.Tenths(longest)];
-            return $"{count}, in {string.Join(" to ", range.Distinct())}";
+            return AddLosses($"{count}, in {string.Join(" to ", range.Distinct())}");
         }
     }
 
@@ -93,7 +97,8 @@ internal sealed class FailureCount(Simulator simulator)
         if (isNew)
         {
             Count++;
-            Tasks++;
+            _failedTasks++;
+            _lostLaunches -= task.IsLaunchLost && _lostLaunches > 0 ? 1 : 0;
         }
 
         // The work of a replaced task goes on without it, and a known task needs only one recovery.
@@ -173,6 +178,8 @@ internal sealed class FailureCount(Simulator simulator)
     }
 
     private static Work WorkOf(ClusterTask task) => new(task.Framework.Id.Value, task.Replica);
+
+    private string AddLosses(string hits) => Losses is { } losses ? $"{hits}; {losses}" : hits;
 
     private bool TryRemember(ClusterTask task)
     {

@@ -265,7 +265,8 @@ internal sealed class StoryEndText(
         if (end.LastRecovery is not { } recovery)
         {
             var soFar = state == StoryState.UnharmedSoFar ? " so far" : "";
-            var outcome = end.JobReasons is [] ? Unharmed : "as expected";
+            var isExpected = end is { JobReasons: not [], Failures.Losses: null };
+            var outcome = isExpected ? "as expected" : Unharmed;
             return new($"{outcome}{soFar}{end.Running}");
         }
 
