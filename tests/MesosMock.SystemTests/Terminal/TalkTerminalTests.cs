@@ -9,6 +9,8 @@ public sealed class TalkTerminalTests
     private static readonly string[] Verdicts =
     [
         "partition rack r2: pass", "drop task web-1: pass", "fail 10% of tasks: pass",
+        "restart rack r3: pass", "resource shortage of 100%: pass",
+        "disconnect framework demo: pass", "restart framework: pass",
         "fail the master over: pass", "fail the master over: fail", "fail the master over: pass",
     ];
 

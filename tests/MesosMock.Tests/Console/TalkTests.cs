@@ -124,22 +124,22 @@ public sealed class TalkTests
         Assert.Equal(["master failover"], console.Wait(0).Wait(0).Lines);
     }
 
-    [Theory]
-    [InlineData(false, 3)]
-    [InlineData(true, 16)]
-    public async Task The_restarted_demo_gets_time_to_mend_what_its_last_bug_has_left(
-        bool isFailing, int seconds)
+    [Fact]
+    public void An_earlier_fail_does_not_end_the_wait_for_the_verdict_of_a_failover()
     {
-        var talk = Read("{ bug = 'none' }, { do = 'master failover' }");
-        var console = Play(talk, isFailing ? Bug.ForgetsItsId : Bug.None);
-        OfferDemo(console);
-        console.Run.Runner.Stop(isPause: false);
-        await console.Wait(1).Run.Runner.ContinueAsync();
-        console.Wait(60).Press("Space Space").Run.Runner.Stop(isPause: false);
-        await console.Wait(1).Run.Runner.ContinueAsync();
+        var talk = Read("{ do = 'master failover' }, { wait = 'steady' }, { say = 'Done' }");
+        var console = Play(talk, Bug.KeepsReplacedTasks);
+        console.Run.Act("agents partition agent({agent}) --detect 1s --return-after 20s", 200);
+        Assert.Equal(Verdict.Fail, console.Run.Stories[^1].Verdict);
 
-        Assert.Empty(console.Wait(seconds - 2).Wait(0).Lines);
-        Assert.Equal(["master failover"], console.Wait(4).Wait(0).Lines);
+        console.Wait(0).Press("Space Space");
+        for (var second = 0; second < 200 && console.Terminal.App.Talk.Played < 2; second++)
+        {
+            console.Wait(1);
+        }
+
+        Assert.Equal(2, console.Terminal.App.Talk.Played);
+        Assert.NotEqual(Verdict.Open, console.Run.Stories[^1].ShownVerdict);
     }
 
     [Theory]

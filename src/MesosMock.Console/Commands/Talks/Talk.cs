@@ -19,11 +19,6 @@ internal sealed class Talk(ConsoleApp app)
     // The first snapshot after an action's answer may have been taken before the action.
     private const int ViewsAfterAction = 2;
 
-    // The time that the restarted demo gets to find its tasks, and to mend what its last bug has
-    // left. The next story would take a second copy of a service for the normal state.
-    private static readonly TimeSpan ReconcileTime = TimeSpan.FromSeconds(2);
-    private static readonly TimeSpan MendingTime = TimeSpan.FromSeconds(15);
-
     private readonly Dictionary<TalkAction, long> _numbers = [];
     private readonly Queue<TalkAction> _unsent = [];
     private (TalkAction Action, Intent.Act Act)? _sent;
@@ -149,7 +144,8 @@ internal sealed class Talk(ConsoleApp app)
             return TalkWait.Verdict;
         }
 
-        var isSteady = view.Health is not [] && view.Health.All(IsSettled);
+        var isStoryOpen = view.Stories.Any(IsOpen);
+        var isSteady = view.Health is not [] && view.Health.All(one => IsSettled(one, isStoryOpen));
         return step.AwaitsSteady && !isSteady ? TalkWait.Steady : null;
     }
 
@@ -161,24 +157,23 @@ internal sealed class Talk(ConsoleApp app)
             return false;
         }
 
-        var hasMetFailure = view.Stories.Any(story => story.IsListed && story.Time > plantedAt);
-        var isFailing = view.Health.Any(health => health.State == HealthState.Failing);
-        var time = (isFailing ? MendingTime : ReconcileTime) * view.Clock.Speed;
-        return !view.Frameworks.Any(one => one.ReregisteredAt >= plantedAt
-            && (hasMetFailure || view.Now - one.ReregisteredAt >= time));
+        return !view.Frameworks.Any(one => one.ReregisteredAt >= plantedAt);
     }
 
     /// <summary>A story that waits for the end of its failure may wait for the next step.</summary>
-    private static bool IsVerdictDue(ActionStory story) => story is
+    private static bool IsVerdictDue(ActionStory story) => IsOpen(story) && story.Awaits is null;
+
+    private static bool IsOpen(ActionStory story) => story is
     {
         IsListed: true, Source: StorySource.Action, ShownVerdict: Verdict.Open, EndedAt: null,
-        Awaits: null,
     };
 
     /// <summary>A framework that has failed will not become steady, and the talk goes on to show
-    /// that. One that has only subscribed has nothing to break yet.</summary>
-    private static bool IsSettled(FrameworkHealth health) => health.State switch
+    /// that, unless a later story has yet to judge it. One that has only subscribed has nothing to
+    /// break yet.</summary>
+    private static bool IsSettled(FrameworkHealth health, bool isStoryOpen) => health.State switch
     {
+        HealthState.Failing => !isStoryOpen,
         HealthState.Recovering => false,
         HealthState.Steady => health.HasServices || health.Jobs is not null,
         _ => true,
