@@ -103,9 +103,9 @@ internal sealed class AgentHistory
         {
             Unrecorded => " ",
             Tone.Dim => "·",
-            Tone.Failed => ThemeMarks.Failed,
-            Tone.Lost or Tone.Unreachable => ThemeMarks.Unreachable,
-            Tone.Changing => "▒",
+            Tone.Failed or Tone.Lost => ThemeMarks.Failed,
+            Tone.Unreachable => ThemeMarks.Unreachable,
+            Tone.Changing => ThemeMarks.Changing,
             Tone.Away => ThemeMarks.Away,
             _ => "█",
         });

@@ -3,7 +3,7 @@ using System.Drawing;
 namespace MesosMock.Console.Data;
 
 /// <summary>Draws a window of the timeline in characters: the failures, the rows, the axis, and a
-/// legend if there is room. Each state has its own symbol, so the picture needs no colour.
+/// legend if there is room. The symbols mean what they mean on the board, and need no colour.
 /// </summary>
 /// <param name="view">The cluster.</param>
 /// <param name="timeline">Its timeline.</param>
@@ -27,6 +27,7 @@ internal sealed class LanePicture(
     private const string TimeFormat = "HH:mm:ss";
     private const int TickWidth = 12;
     private const char MarkSign = '▼';
+    private const char HotLoopSign = '≈';
     private const int CopiesMax = 9;
 
     private static readonly char FailureSign = ThemeMarks.Failed[0];
@@ -65,8 +66,8 @@ internal sealed class LanePicture(
     private static char SignOf(BarKind kind) => kind switch
     {
         BarKind.Running => '━',
-        BarKind.Changing => '▒',
-        BarKind.Deactivated => '╌',
+        BarKind.Changing => ThemeMarks.Changing[0],
+        BarKind.Deactivated => EndSign,
         BarKind.Away => ThemeMarks.Unreachable[0],
         BarKind.Missing => '·',
         _ => '2',
@@ -87,7 +88,7 @@ internal sealed class LanePicture(
         Explain(BarKind.Changing, "starts");
         line.In(Tone.Failed).Add(FailureSign).Add(Tone.Dim, " fails  ");
         line.In(Tone.Away).Add(EndSign).Add(Tone.Dim, " ends  ");
-        Explain(BarKind.Missing, "= missing");
+        Explain(BarKind.Missing, "= no task");
         Explain(BarKind.Away, "unreachable");
         Explain(BarKind.Twice, "= runs twice");
         return line.Finish();
@@ -147,7 +148,8 @@ internal sealed class LanePicture(
         var barsByIsTwice = row.Bars.ToLookup(bar => bar.Kind == BarKind.Twice);
         foreach (var bar in barsByIsTwice[false].OrderBy(bar => bar.Kind))
         {
-            Fill(bar, SignOf(bar.Kind));
+            var isHotLoop = row.IsStream && bar.Kind == BarKind.Changing;
+            Fill(bar, isHotLoop ? HotLoopSign : SignOf(bar.Kind));
         }
 
         foreach (var end in row.Ends.OrderBy(end => end.IsFailure))

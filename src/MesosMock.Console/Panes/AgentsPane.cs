@@ -89,7 +89,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         base.WriteNote(line);
         if (IsMap)
         {
-            line.Add(" · █ runs ▒ changes ")
+            line.Add($" · █ runs {ThemeMarks.Changing} changes ")
                 .Add($"{ThemeMarks.Failed} failed {ThemeMarks.Unreachable} unreachable");
         }
     }

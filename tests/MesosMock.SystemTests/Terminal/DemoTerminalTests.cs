@@ -14,7 +14,7 @@ public sealed class DemoTerminalTests
         Task.WhenAll(
             PlayBugAsync("no-relaunch", "1 task still missing", "✖··+ missing for"),
             PlayBugAsync("launches-twice", "demo launched the same work twice", "22 2 copies for"),
-            PlayBugAsync("hot-loop", @"demo still makes \d+ calls a second", "▒▒ hot loop for"));
+            PlayBugAsync("hot-loop", @"demo still makes \d+ calls a second", "≈≈ hot loop for"));
 
     [FactWith("tmux")]
     public Task The_keys_of_the_readme_leave_nothing_unverified_in_the_correct_demo() =>

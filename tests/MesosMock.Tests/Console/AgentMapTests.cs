@@ -14,12 +14,12 @@ public sealed class AgentMapTests
         }
 
         Assert.Contains("THE LAST SECONDS", console.Screen());
-        Assert.Matches("S0 .*● registered +█ .*▒+█+ *║", console.Screen());
+        Assert.Matches("S0 .*● registered +█ .*◐+█+ *║", console.Screen());
 
         console.Press("4", "f", "f", "3");
         console.Cluster.Advance(1);
         console.Refresh();
-        Assert.Matches("S0 .*▒+█+✖ *║", console.Screen());
+        Assert.Matches("S0 .*◐+█+✖ *║", console.Screen());
 
         Assert.DoesNotContain("THE LAST SECONDS", console.Press("Esc").Screen());
     }

@@ -10,7 +10,7 @@ public sealed class LanePictureTests
     private const string Partition = "agents partition agent({agent}) --return-after 20s";
 
     [SampledTheory(2)]
-    [InlineData(Bug.None, Fail, @"━✖[·▒]*━{20,} +back after")]
+    [InlineData(Bug.None, Fail, @"━✖[·◐]*━{20,} +back after")]
     [InlineData(Bug.IgnoresFailed, Fail, @"━✖·{20,} +missing for 40 s")]
     [InlineData(Bug.None, "agents kill agent({agent})", @"agent S\d +━+\?{20,} +killed for 40 s")]
     [InlineData(Bug.WaitsForUnreachable, "agents kill agent({agent})", @"\? +UNREACHABLE for")]
@@ -18,7 +18,8 @@ public sealed class LanePictureTests
     [InlineData(Bug.RelaunchesWhenSubscribed, "frameworks disconnect all", @"2{20,} +2 copies")]
     [InlineData(
         Bug.NeverResubscribes, "master failover", @"stream +━+\?{20,} +disconnected for 40 s")]
-    [InlineData(Bug.None, "fault add task.crash-loop", @"(✖[·▒━]*){3,} +FAILED \d+ times")]
+    [InlineData(Bug.None, "agents deactivate agent({agent})", "━◌{20,} +deactivated for")]
+    [InlineData(Bug.None, "fault add task.crash-loop", @"(✖[·◐━]*){3,} +FAILED \d+ times")]
     [Trait(Tier.Name, Tier.Fast)]
     public void The_picture_shows_what_has_followed_a_failure(Bug bug, string line, string pattern)
     {
@@ -33,6 +34,9 @@ public sealed class LanePictureTests
 
         Assert.Matches(pattern, screen);
         Assert.Contains('▼', screen.Split('\n')[3]);
+
+        // On the board, these mean a shortage and the expected services.
+        Assert.DoesNotMatch("[▒╌]", screen);
     }
 
     [Theory]

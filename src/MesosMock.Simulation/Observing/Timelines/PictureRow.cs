@@ -11,6 +11,9 @@ internal sealed record PictureRow(
 {
     /// <summary>What is wrong at the window's end; null for nothing.</summary>
     public BarKind? Trouble { get; init; }
+
+    /// <summary>Whether it is the row of a stream, which is changing only in a hot loop.</summary>
+    public bool IsStream { get; init; }
 }
 
 /// <summary>A period in which a row of the picture stays the same.</summary>

@@ -52,7 +52,8 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
         List<PictureRow> rows =
         [
             .. streams.Take(streamRows)
-                .Select(one => Draw(streams.Count == 1 ? "stream" : one[0].Name, one)),
+                .Select(one => Draw(streams.Count == 1 ? "stream" : one[0].Name, one))
+                .Select(row => row with { IsStream = true }),
             .. agents.Take(agentRows).Select(one => Draw($"agent {one[0].Name}", one)),
             .. troubled.Take(workRows).Select(work => Draw(work[0].WorkTitle, work)),
         ];
