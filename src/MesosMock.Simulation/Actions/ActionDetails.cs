@@ -100,6 +100,9 @@ internal sealed record SettingChange(
 
     /// <summary>How long the new values last; null for good.</summary>
     public TimeSpan? Length { get; init; }
+
+    /// <summary>Whether an undo has brought back values that have acted before.</summary>
+    public bool IsResumed { get; init; }
 }
 
 /// <summary>How agents start with new settings.</summary>

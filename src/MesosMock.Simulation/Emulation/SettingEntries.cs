@@ -12,6 +12,9 @@ internal sealed class SettingEntry(SettingValue change, TimeSpan? interval) : Ti
     /// <summary>When the value ends; null for a permanent one.</summary>
     public Instant? Until { get; init; }
 
+    /// <summary>How long the value lasts in all; null for a permanent one.</summary>
+    public TimeSpan? Length { get; init; }
+
     /// <summary>Whether it switches the setting off, and so ends the entries before it. Only its
     /// own undo brings them back.</summary>
     public bool IsEnd { get; init; }

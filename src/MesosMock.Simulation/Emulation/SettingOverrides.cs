@@ -290,6 +290,7 @@ internal sealed class SettingOverrides(Simulator simulator)
         var entry = new SettingEntry(change, interval)
         {
             Until = until,
+            Length = until - simulator.Now,
             IsEnd = until is null && (isBackAtFile || key.IsUsual(value, simulator.Options)),
         };
         Entries.Add(entry);

@@ -55,6 +55,19 @@ public sealed class ServiceRatioTests
         Assert.NotEqual(0, console.Run.Stories[^1].TasksHit);
     }
 
+    [Theory]
+    [InlineData("5 s", "fail: running services once, jobs for the next 5s", "within 5s", 3)]
+    [InlineData("1 0 s", "fail: running services once, jobs for the next 10s", "within 10s", 3)]
+    [InlineData("1 5 s", "fail, every 10s for 15s", "for 15s", 6)]
+    public void A_ratio_says_how_often_it_hits(string time, string answer, string title, int hits)
+    {
+        var console = new PlayedConsole().Press($"R 1 0 0 Tab {time} Enter");
+
+        Assert.Contains($"100% of tasks {answer} (was 0%)", console.Screen);
+        Assert.Contains($"fail 100% of tasks {title}", console.Screen);
+        Assert.Equal(hits, console.Wait(40).Run.Stories[^1].TasksHit);
+    }
+
     [Fact]
     public void An_arrow_keeps_a_typed_interval()
     {

@@ -183,12 +183,14 @@ internal sealed partial class UndoPlay
             return;
         }
 
-        var badge = $"failing {percent}% of tasks every 10s";
+        var share = $"failing {percent}% of tasks";
+        var badge = seconds <= 10 ? $"{share} once" : $"{share} every 10s";
         var ratio = new Switch("ratio set", "", badge) { Slot = "ratio" };
         if (seconds is { } length)
         {
             // The same value with another time replaces the earlier time.
-            var shown = _on.Listed.FirstOrDefault(one => one.Badge == badge);
+            var shown = _on.Listed.FirstOrDefault(
+                one => one.Badge.StartsWith(share, StringComparison.Ordinal));
             _on.End(one => ReferenceEquals(one, shown) && one.OverFrom < double.MaxValue);
             ratio.SureUntil = Now + length;
             ratio.OverFrom = Now + length;

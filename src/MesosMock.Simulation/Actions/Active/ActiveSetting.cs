@@ -41,11 +41,12 @@ internal sealed record ActiveSetting(EmulationSetting Key, SettingEntry? Entry) 
     {
         var overrides = simulator.SettingOverrides;
         var value = Key.Read(overrides.Active);
-        var until = overrides.Entries.FindNewest(Key)?.Until;
+        var newest = overrides.Entries.FindNewest(Key);
+        var until = newest?.Until;
         var every = overrides.ActiveIntervalOf(Key);
         var agentInterval = simulator.AgentRatios.Interval;
         var cause = value is RatioValue.Share { Value: var share }
-            ? SettingText.CauseOf(Key, share, every, agentInterval)
+            ? SettingText.CauseOf(Key, share, every, agentInterval, newest?.Length)
             : null;
 
         // A ratio below that of the configuration is not raised again.
@@ -63,7 +64,7 @@ internal sealed record ActiveSetting(EmulationSetting Key, SettingEntry? Entry) 
             Ratio = cause,
             LineBesideHeal = isEndedByHeal ? null : LineOf(kept),
             ConfiguredText = kept is RatioValue.Share { Value: > 0 and var left }
-                ? SettingText.CauseOf(Key, left, everyOfFile, agentInterval).Text
+                ? SettingText.CauseOf(Key, left, everyOfFile, agentInterval, length: null).Text
                 : null,
         };
     }
@@ -87,6 +88,7 @@ internal sealed record ActiveSetting(EmulationSetting Key, SettingEntry? Entry) 
         {
             Every = keys.Max(overrides.ActiveIntervalOf),
             Length = until - context.Simulator.Now,
+            IsResumed = true,
         };
     }
 

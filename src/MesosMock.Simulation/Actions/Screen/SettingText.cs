@@ -102,14 +102,23 @@ internal static class SettingText
     /// <param name="share">Its value.</param>
     /// <param name="every">How often it hits services; null if it does not.</param>
     /// <param name="agentInterval">The time between two draws for agents.</param>
+    /// <param name="length">How long the value lasts in all; null for good.</param>
     public static RatioCause CauseOf(
-        EmulationSetting ratio, double share, TimeSpan? every, TimeSpan agentInterval)
+        EmulationSetting ratio,
+        double share,
+        TimeSpan? every,
+        TimeSpan agentInterval,
+        TimeSpan? length)
     {
         var words = Ratios[ratio.Name];
         var whole = words.Whole;
         if (every is { } time)
         {
-            whole = $"tasks every {DurationText.Format(time)}";
+            whole = length <= time ? "tasks once" : $"tasks every {DurationText.Format(time)}";
+        }
+        else if (ratio.IsOfAgents && length <= agentInterval)
+        {
+            whole += " once";
         }
         else if (ratio.IsOfAgents)
         {
@@ -123,16 +132,19 @@ internal static class SettingText
     /// <summary>Such as <c>fail 30% of tasks</c>.</summary>
     public static string TitleOf(SettingChange change)
     {
+        // With "for", the one hit of a short ratio would read as an outage of that length.
+        var isShort = change.Keys.All(key => change.Length <= IntervalOf(key, change));
+        var lengthOfTitle = DescribeLength(change, isShort ? "within" : "for");
         if (!AreEndsOfTasks(change))
         {
             var titles = change.Keys.Select(key => TitleOf(key, change));
-            return ActionText.List([.. titles]) + DescribeLength(change);
+            return ActionText.List([.. titles]) + lengthOfTitle;
         }
 
         var (ends, errors) = SharesOfTasks(change.After);
         return ends + errors == 0
             ? "stop failing tasks"
-            : $"hit {DescribeHits(change)}{DescribeLength(change)}";
+            : $"hit {DescribeHits(change)}{lengthOfTitle}";
     }
 
     /// <summary>Such as <c>30% of tasks fail, every 10s (was 0%)</c>.</summary>
@@ -145,10 +157,9 @@ internal static class SettingText
 
         var (ends, errors) = SharesOfTasks(change.After);
         var was = $"(was {Percent(SharesOfTasks(change.Before).Ends)})";
-        var every = change.Every is { } time ? $", every {DurationText.Format(time)}" : "";
         return ends + errors == 0
             ? $"tasks are no longer hit {was}"
-            : $"{DescribeHits(change)} are hit{every}{DescribeLength(change)} {was}";
+            : $"{DescribeHits(change)} are hit{DescribeTimes(change, change.Every, Jobs)} {was}";
     }
 
     /// <summary>What the undo of a change would do, such as <c>stop failing tasks</c>.</summary>
@@ -183,7 +194,8 @@ internal static class SettingText
     private static string AnswerOf(EmulationSetting key, SettingChange change)
     {
         var value = key.Read(change.After);
-        var end = $"{DescribeLength(change)} (was {TextOf(key.Read(change.Before))})";
+        var was = $"(was {TextOf(key.Read(change.Before))})";
+        var end = $"{DescribeLength(change)} {was}";
         if (value is not RatioValue.Share { Value: var share })
         {
             return Describe(key, value) + end;
@@ -197,14 +209,47 @@ internal static class SettingText
             return $"{AllOf(key)} {are}no longer {happening}{end}";
         }
 
-        var interval = key switch
+        var others = key.EndsTasks ? words.Whole : null;
+        var times = DescribeTimes(change, IntervalOf(key, change), others);
+        return $"{Percent(share)} of {WholeOf(key, change)} {are}{happening}{times} {was}";
+    }
+
+    /// <returns>Null unless the setting is a ratio that hits at an interval.</returns>
+    private static TimeSpan? IntervalOf(EmulationSetting key, SettingChange change) => key switch
+    {
+        _ when key.Read(change.After) is not RatioValue.Share { Value: > 0 } => null,
+        { IsOfAgents: true } => change.After.Agents.Interval,
+        { IsOfResources: true } => change.After.Resources.Interval,
+        _ => key.EndsTasks ? change.Every : null,
+    };
+
+    /// <summary>Says when a ratio hits. One that is over before its second interval hits once.
+    /// </summary>
+    /// <param name="change">The change.</param>
+    /// <param name="interval">The time between two hits; null for none.</param>
+    /// <param name="others">What a ratio of tasks hits besides services; null for another ratio.
+    /// </param>
+    private static string DescribeTimes(SettingChange change, TimeSpan? interval, string? others)
+    {
+        if (interval is not { } time)
         {
-            { IsOfAgents: true } => change.After.Agents.Interval,
-            { IsOfResources: true } => change.After.Resources.Interval,
-            _ => key.EndsTasks ? change.Every : null,
-        };
-        var every = interval is { } time ? $", every {DurationText.Format(time)}" : "";
-        return $"{Percent(share)} of {WholeOf(key, change)} {are}{happening}{every}{end}";
+            return DescribeLength(change);
+        }
+
+        if (change.Length is not { } length || length > time)
+        {
+            return $", every {DurationText.Format(time)}{DescribeLength(change)}";
+        }
+
+        // Its one hit may be over.
+        if (change.IsResumed)
+        {
+            return DescribeLength(change);
+        }
+
+        return others is null
+            ? $" once; the ratio ends in {DurationText.Format(length)}"
+            : $": running services once, {others} for the next {DurationText.Format(length)}";
     }
 
     private static string DescribeStop(EmulationSetting ratio) =>
@@ -216,8 +261,8 @@ internal static class SettingText
     private static string WholeOf(EmulationSetting ratio, SettingChange change) =>
         change.Every is null ? Ratios[ratio.Name].Whole : AllOf(ratio);
 
-    private static string DescribeLength(SettingChange change) =>
-        change.Length is { } time ? $" for {DurationText.Format(time)}" : "";
+    private static string DescribeLength(SettingChange change, string joint = "for") =>
+        change.Length is { } time ? $" {joint} {DurationText.Format(time)}" : "";
 
     /// <summary>Whether the change is about more ratios of tasks than a line has room for.
     /// </summary>
