@@ -91,9 +91,9 @@ public sealed class ExperimentTests
 
         var screen = console.Press("X").Screen;
 
-        Assert.Matches(@"task-rare-ends .*\n.* tried +✖ fail +drop a task ", screen);
-        Assert.Matches(@"task-failed .*\n.* tried +✓ pass +fail a task", screen);
-        Assert.Contains("Press Enter to try it again: drop a task.", screen);
+        Assert.Matches(@"rare-ends +not played .*\n.* experiment +✖ fail +drop a task ", screen);
+        Assert.Matches(@"task-failed +not played .*\n.* experiment +✓ pass +fail a task", screen);
+        Assert.Contains("An experiment, not the check. Press Enter to drop a task again.", screen);
         Assert.Contains("the framework has not recovered", console.Press("Enter").Screen);
     }
 

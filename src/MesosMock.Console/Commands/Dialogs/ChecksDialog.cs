@@ -6,8 +6,8 @@ namespace MesosMock.Console.Commands;
 internal sealed class ChecksDialog(CheckSession checks, ExperimentSession experiments) : Chooser
 {
     private const int IdColumns = 26;
-    private const int StateColumns = 11;
-    private const string TriedLabel = "tried";
+    private const int StateColumns = 12;
+    private const string TriedLabel = "experiment";
 
     private IReadOnlyList<Row> _all = [];
     private List<Row> _found = [];
@@ -43,7 +43,7 @@ internal sealed class ChecksDialog(CheckSession checks, ExperimentSession experi
 
             if (row.Tried is var (experiment, _))
             {
-                return $"Press Enter to try it again: {experiment.Title}.";
+                return $"An experiment, not the check. Press Enter to {experiment.Title} again.";
             }
 
             if (FindRun(check) is { } run)
@@ -133,7 +133,8 @@ internal sealed class ChecksDialog(CheckSession checks, ExperimentSession experi
     {
         if (_found[place].Tried is var (experiment, end))
         {
-            WriteState(line.Add(Tone.Dim, $"  {TriedLabel}"), end).Add(Tone.Text, experiment.Title);
+            line.Add(Tone.Text, $"  ╰ {TriedLabel}");
+            WriteState(line, end).Add(Tone.Text, experiment.Title);
             return;
         }
 
@@ -203,6 +204,10 @@ internal sealed class ChecksDialog(CheckSession checks, ExperimentSession experi
             var verdict = $"{CheckText.SignOf(known)} {CheckText.WordOf(known)}";
             line.Add(CheckText.ToneOf(known), verdict);
         }
+        else
+        {
+            line.Add(Tone.Dim, "not played");
+        }
 
         return line.PadTo(IdColumns + StateColumns);
     }
@@ -226,7 +231,7 @@ internal sealed class ChecksDialog(CheckSession checks, ExperimentSession experi
     private bool Matches(Row row, string word)
     {
         var text = row.Tried is var (experiment, _)
-            ? $"{TriedLabel} {experiment.Title}"
+            ? $"{TriedLabel} tried {experiment.Title}"
             : row.Check.Description;
         var state = row.Tried?.State ?? FindRun(row.Check)?.State;
         return $"{row.Check.Id} {text}".Contains(word, StringComparison.OrdinalIgnoreCase)
