@@ -16,6 +16,8 @@ internal sealed class ScenarioSteps(
     private const string Connected = "count(framework(state=connected)) > 0";
     private const string Steady = "steady";
     private const string Duel = "framework.duel";
+    private const string AcknowledgedNote = $"\"{AcknowledgedCondition.Word}\": wait "
+        + "until the framework has acknowledged all status updates.";
 
     private static readonly TimeSpan JobTimeUsual = TimeSpan.FromMinutes(5);
 
@@ -28,6 +30,7 @@ internal sealed class ScenarioSteps(
     private static readonly TimeSpan FaultEffectTime = TimeSpan.FromSeconds(5);
 
     private bool _hasAwaitedFault;
+    private bool _hasExplainedAcknowledged;
 
     /// <inheritdoc cref="PastRun.IsIdle"/>
     public bool IsIdle { get; init; }
@@ -375,6 +378,12 @@ internal sealed class ScenarioSteps(
         if (awaitsAge)
         {
             yield return Table(("wait", awaitedTasks), ("within", within));
+        }
+
+        if (acknowledged is not null && !_hasExplainedAcknowledged)
+        {
+            _hasExplainedAcknowledged = true;
+            yield return Comment(AcknowledgedNote);
         }
 
         // A repeated failure may find its task gone. [told] then says whether that matters.

@@ -42,6 +42,7 @@ public sealed class ExportTests
             step = [
               { never = "lint(error)" },
               { wait = "steady", within = "60s" },
+              # "acknowledged": wait until the framework has acknowledged all status updates.
               { when = "acknowledged", do = "tasks force task(web-1) FAILED" },
               #   +0s told web: 1 task FAILED: web-1.7
               #   +4s web launched web-1.8 on S0
