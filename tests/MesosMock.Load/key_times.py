@@ -31,7 +31,7 @@ TOUR = [
     ("P", "P 0 to remove the bug", DIALOG),
     ("0", DIALOG, NO_DIALOG),
     (".", r"Press \. to replay the failure", "replay|fresh"),
-    ("E", "E to export it as a test", "export as a test: drop task"),
+    ("E", "E to export it as a test", "export: drop task"),
     ("Enter", DIALOG, "Exported from the console"),
     ("Escape", DIALOG, NO_DIALOG),
     ("q", "✓ replay, pass", DIALOG),

@@ -19,6 +19,6 @@ internal sealed record TourStep(string Offer, string[] Keys, string Result)
         new("o for its output", ["o"], "(?s)0 Output ─.* at MesosMock.*crashed: unknown state"),
         new("P 0 to remove the bug", ["P", "0"], "The demo has no bug now"),
         new("Press . to replay the failure", ["."], "✓ replay, pass"),
-        new("E to export it as a test", ["E"], "export as a test: drop task"),
+        new("E to export it as a test", ["E"], "export: drop task"),
     ];
 }

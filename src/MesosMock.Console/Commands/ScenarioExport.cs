@@ -11,7 +11,7 @@ internal static class ScenarioExport
     private const string AsTalk = "talk";
 
     private static readonly FormField KindField = new(
-        "export as", $"{AsTest}, or {AsTalk}: all actions and panes, for --script", AsTest);
+        "export as", $"{AsTest} (for scenario run), or {AsTalk} (for --script)", AsTest);
 
     public static readonly (string Name, string Text) Hint =
         (GlobalKeys.Export, "to export it as a test");
@@ -47,7 +47,7 @@ internal static class ScenarioExport
 
         var scope = marked.Count > 0 ? "the marked" : "all";
         return new Form(
-            $"export {scope} actions as a test",
+            $"export {scope} actions",
             [CreateFileField(), KindField],
             texts => Send(texts[0], texts[1], marked, story: null, context));
     }
@@ -57,7 +57,7 @@ internal static class ScenarioExport
         var help = $"{OneStory}, or {WholeRun} for every failure so far";
         FormField[] fields =
             [CreateFileField(), new("failures to export", help, OneStory), KindField];
-        return new Form($"export as a test: {story.Title}", fields, texts =>
+        return new Form($"export: {story.Title}", fields, texts =>
         {
             var scope = texts[1].ToLowerInvariant();
             if (scope is not (OneStory or WholeRun))
@@ -88,7 +88,7 @@ internal static class ScenarioExport
     }
 
     private static FormField CreateFileField() =>
-        new("file", "a new file, for mesosmock scenario run", FindFreeName());
+        new("file", "a new scenario file", FindFreeName());
 
     private static string FindFreeName() => Enumerable.Range(1, int.MaxValue)
         .Select(number => number == 1 ? "scenario.toml" : $"scenario-{number}.toml")

@@ -33,7 +33,7 @@ public sealed class ScenarioExportTests : IDisposable
     {
         _console.Press(":").Type("scenario export").Press("Enter");
 
-        Assert.Contains("export all actions as a test", _console.Screen());
+        Assert.Contains("╡export all actions╞", _console.Screen());
     }
 
     [Fact]

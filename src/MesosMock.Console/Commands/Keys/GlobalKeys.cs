@@ -33,7 +33,7 @@ internal static class GlobalKeys
             "lists outages, faults and ratios, with a key to end each",
             ActiveChangeMenu.Open),
         new(Stories, "W", "lists the failures so far, with their verdicts", StoriesPage.Open),
-        new(Export, "E", "exports the story that went wrong, or the run, as a test",
+        new(Export, "E", "exports a story or the run as a test, or as a talk",
             _ => app.Commands.Run(ScenarioExport.Command)),
         new("pause", ",", BreakKeys.PauseHelp, BreakKeys.PauseOrGoOn),
         new("step", ";", BreakKeys.StepHelp, BreakKeys.Step),
