@@ -248,8 +248,17 @@ public sealed class UndoKeyTests
     {
         var console = new PlayedConsole(80, 24).Press("c");
 
-        Assert.Matches(@"K kill agent .* u undo partition .*\? help", console.Screen);
+        Assert.Matches("K kill agent .* u undo .* q quit", console.Screen);
     }
+
+    [Theory]
+    [InlineData("c", "undo partition")]
+    [InlineData("K y", "undo kill")]
+    [InlineData("R 3 0 Enter", "undo ratio")]
+    [InlineData("m f", "end failover")]
+    public void At_80_columns_the_key_bar_names_the_undo_beside_help_and_quit(
+        string keys, string label) =>
+        Assert.Contains($"u {label}  ? help  q quit", new PlayedConsole(80, 24).Press(keys).Screen);
 
     [Fact]
     public void The_same_fault_is_not_added_twice_by_a_key()

@@ -52,9 +52,9 @@ internal static class KeyBar
             return telling;
         }
 
-        // The help lists the key that quits, too.
+        // The key of the ratio gives way, since the tab of Ratios leads there, too.
         var brief = Choose(app, width, next.BriefLabel);
-        brief = HasUndo(brief) ? brief : Choose(app, width, next.BriefLabel, leftOut: "quit");
+        brief = HasUndo(brief) ? brief : Choose(app, width, next.BriefLabel, leftOut: "ratio");
         return HasUndo(brief) ? brief : plain;
     }
 
