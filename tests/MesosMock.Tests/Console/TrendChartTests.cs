@@ -59,7 +59,7 @@ public sealed class TrendChartTests
         }
 
         Assert.Matches(
-            @"(?s)flawed ▆ jobs finished per 1 s ▆ 1 task hit.*┤ +█.*0┤.*✖│ +▆", console.Screen);
+            @"(?s)flawed ▆ jobs finished per 1 s ✖ 1 task hit.*┤ +█.*0┤.*✖│ +▆", console.Screen);
     }
 
     [SampledTheory(2)]
@@ -173,6 +173,34 @@ public sealed class TrendChartTests
 
         int RowOf(string number) =>
             Assert.Single(picture.Texts, text => text.Text.Text.Contains($" {number}┗")).Y;
+    }
+
+    [Theory]
+    [InlineData(6, 80)]
+    [InlineData(6, 93)]
+    [InlineData(7, 93)]
+    [InlineData(8, 95)]
+    public void A_surplus_leaves_two_dips_their_own_rows(int height, int deepest)
+    {
+        var steady = new FrameworkHealth(new("id"), "shop", HealthState.Steady)
+        {
+            Expected = 100,
+            Failures = 1,
+        };
+        var trend = new Trend(steady with { Running = 100 }, firstSecond: 0);
+        foreach (var (place, running) in ((int[])[100, 120, 100, 99, 100, deepest, 100]).Index())
+        {
+            trend.Add(steady with { Running = running }, second: 6 * place);
+        }
+
+        var area = new Rectangle(0, 0, 80, height);
+        var picture = new BoardPicture(area.Size, default, selectedTask: null);
+        new TrendChart(trend, area).Draw(picture, []);
+
+        string[] marks = ["120┏", "100┤", " 99┗", $" {deepest}┗"];
+        int[] rows =
+            [.. marks.Select(mark => picture.Texts.Single(one => one.Text.Text.Contains(mark)).Y)];
+        Assert.Equal(rows.Distinct().Order(), rows);
     }
 
     [Fact]

@@ -4,7 +4,10 @@ namespace MesosMock.Console.Panes;
 /// shown, since on a scale from 0 one lost task of 100 looks like a lost rack.</summary>
 internal sealed class ServiceScale
 {
-    private readonly int _rows;
+    // Dips of different depths need this many rows, also beside a surplus.
+    private const int DipRowsMin = 2;
+
+    private readonly int _dipRows;
     private readonly int[] _numbers;
     private readonly int _expectedRow;
 
@@ -12,7 +15,6 @@ internal sealed class ServiceScale
     /// <param name="rows">The rows for numbers above 0; they are counted from 1.</param>
     public ServiceScale(IReadOnlyList<TrendSample> samples, int rows)
     {
-        _rows = rows;
         Expected = samples is [.., var newest] ? newest.Expected : 0;
         _numbers =
         [
@@ -23,13 +25,31 @@ internal sealed class ServiceScale
         ];
         Lowest = _numbers.Min();
         Highest = _numbers.Max();
+        _dipRows = Math.Min(DipRowsMin, _numbers.Count(number => number < Expected));
+
+        // The surplus and the expected number take a row each.
+        var isCramped = Highest > Expected && _dipRows == DipRowsMin && rows < DipRowsMin + 2;
+        HasZero = !isCramped || samples.Any(one => one.Running == 0 || one.Expected == 0);
+        Rows = HasZero ? rows : rows + 1;
         _expectedRow = FindExpectedRow();
     }
 
+    /// <summary>The rows for numbers above 0.</summary>
+    public int Rows { get; }
+
     /// <summary>The numbers for the axis. In a row with several numbers, the highest or the lowest
     /// would seem to stand for all.</summary>
-    public IEnumerable<int> Labels =>
-        [.. ((int[])[Highest, Lowest]).Where(HasOwnRow), Expected, 0];
+    public IEnumerable<int> Labels
+    {
+        get
+        {
+            int[] labels = [.. ((int[])[Highest, Lowest]).Where(HasOwnRow), Expected];
+            return HasZero ? [.. labels, 0] : labels;
+        }
+    }
+
+    /// <summary>False if the row of 0 is unused, and the dips need it.</summary>
+    private bool HasZero { get; }
 
     private int Expected { get; }
 
@@ -43,7 +63,7 @@ internal sealed class ServiceScale
     {
         if (services == 0)
         {
-            return _rows + 1;
+            return Rows + 1;
         }
 
         if (services >= Expected)
@@ -53,7 +73,7 @@ internal sealed class ServiceScale
         }
 
         // One task of many must not take the whole height.
-        var rowsBelow = _rows - _expectedRow;
+        var rowsBelow = Rows - _expectedRow;
         var range = Math.Max(Expected - Lowest, Math.Min(rowsBelow, Expected));
         return _expectedRow + StepsOf(Expected - services, range, rowsBelow);
     }
@@ -71,11 +91,12 @@ internal sealed class ServiceScale
     {
         if (Expected == 0 || Expected == Highest)
         {
-            return Expected == 0 ? _rows + 1 : 1;
+            return Expected == 0 ? Rows + 1 : 1;
         }
 
-        var bottom = Math.Min(Lowest, Math.Max(0, Expected - (_rows - 1)));
-        var row = Math.Max(2, _rows - StepsOf(Expected - bottom, Highest - bottom, _rows - 1));
-        return Lowest < Expected ? Math.Min(row, _rows - 1) : row;
+        var bottom = Math.Min(Lowest, Math.Max(0, Expected - (Rows - 1)));
+        var row = Math.Max(2, Rows - StepsOf(Expected - bottom, Highest - bottom, Rows - 1));
+        row = Math.Min(row, Math.Max(2, Rows - _dipRows));
+        return Lowest < Expected ? Math.Min(row, Rows - 1) : row;
     }
 }

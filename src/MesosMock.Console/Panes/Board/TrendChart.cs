@@ -198,7 +198,9 @@ internal sealed class TrendChart
         var failed = total == 1 ? " 1 task hit" : $" {total:N0} tasks hit";
         if (total > 0 && line.Columns + " ▆".Length + failed.Length <= _area.Width)
         {
-            line.Add(Tone.Failed, " ▆").Add(Tone.Dim, failed);
+            // The bars of finished jobs look alike, so the mark of the hits' row stands for those.
+            var sign = _trend.IsOfJobs ? ThemeMarks.Failed : "▆";
+            line.Add(Tone.Failed, $" {sign}").Add(Tone.Dim, failed);
         }
 
         return line.Finish();
@@ -235,7 +237,7 @@ internal sealed class TrendChart
         var row = _scale.RowOf(sample.Running);
         var lack = sample.Expected - sample.Running;
         return lack != 0 && row == _scale.RowOf(sample.Expected)
-            ? Math.Clamp(row + Math.Sign(lack), 1, PlotRows)
+            ? Math.Clamp(row + Math.Sign(lack), 1, _scale.Rows)
             : row;
     }
 
@@ -343,7 +345,10 @@ internal sealed class TrendChart
         var most = _columns.Max(sample => sample?.Failed ?? 0);
         foreach (var (column, sample) in _columns.Index())
         {
-            if (sample is { Failed: > 0 })
+            // A dip that has taken this row shows the hit itself.
+            var isTaken = _scale.Rows > PlotRows && !_trend.IsOfJobs
+                && _cells[FailuresRow][_scaleWidth + column].Sign != ' ';
+            if (sample is { Failed: > 0 } && !isTaken)
             {
                 var block = Blocks[ScaleUp(sample.Failed, most, HeightMax)];
                 Put(_scaleWidth + column, FailuresRow, Tone.Failed, $"{block}");
