@@ -135,7 +135,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
         }
 
         return outstanding > 0
-            ? $"{Counts.Of(outstanding, "outstanding offer")}, then {ended:N0} ended"
+            ? $"{Counts.Of(outstanding, "outstanding offer")}, {ended:N0} ended"
             : Counts.Of(ended, "ended offer");
     }
 

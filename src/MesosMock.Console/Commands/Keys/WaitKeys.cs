@@ -29,7 +29,11 @@ internal static class WaitKeys
             return SuggestForDoubt(doubt, view, context);
         }
 
-        var isOfRatio = wait.Change == ActiveChangeKind.Ratio && story.VerdictSoFar is not null;
+        // A shortage has the kind of a ratio, but the user knows it by another name.
+        var isShortage = view.ActiveChanges.Any(
+            change => change.Action == story.Sequence && change.EndLine == ShortageAction.EndLine);
+        var awaitsRatio = wait.Change == ActiveChangeKind.Ratio && !isShortage;
+        var isOfRatio = awaitsRatio && story.VerdictSoFar is not null;
         var isNextUndo = view.NextUndo?.Sequence == story.Sequence;
         if (!isNextUndo && !view.ActiveChanges.Any(change => change.Kind == wait.Change))
         {
@@ -46,7 +50,7 @@ internal static class WaitKeys
         }
 
         // An undo brings the earlier value back, which may be another ratio.
-        var verb = isNextUndo && wait.Change == ActiveChangeKind.Ratio ? "undo" : "end";
+        var verb = isNextUndo && awaitsRatio ? "undo" : "end";
         return Hint(key, isOfRatio ? $"{verb} the ratio" : $"{verb} it");
     }
 
