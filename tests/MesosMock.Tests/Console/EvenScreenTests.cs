@@ -26,6 +26,16 @@ public sealed class EvenScreenTests
         Assert.All(SlotTexts(console), text => Assert.Contains('▒', text));
     }
 
+    [Fact]
+    public void The_story_of_a_shortage_does_not_call_it_a_ratio()
+    {
+        var console = new BoardConsole(new(5, capacity: CapacityMode.Finite), 120, 35);
+
+        console.Act("ratio set task_failed=0.3", 1).Act("resources shortage", 12);
+
+        Assert.Matches("the shortage ends in .*; press u to end it", console.Screen);
+    }
+
     [Theory]
     [InlineData("2")]
     [InlineData("3")]
@@ -55,6 +65,28 @@ public sealed class EvenScreenTests
         Assert.Single(rack.Select(text => Regex.Match(text, @"S1\d(.*?\?.*?)\?").Groups[1].Value)
             .Distinct());
         Assert.Single(rack.Select(text => Regex.IsMatch(text, @"\d\.\d")).Distinct());
+    }
+
+    [Theory]
+    [InlineData(160, 45, "partition", "partitioned")]
+    [InlineData(200, 50, "partition", "partitioned")]
+    [InlineData(170, 48, "partition", "partitioned")]
+    [InlineData(160, 45, "kill", "killed")]
+    [InlineData(200, 50, "drain", "drained")]
+    [InlineData(160, 45, "deactivate", "deactivated")]
+    public void The_state_of_a_whole_rack_stands_once_at_its_label(
+        int width, int height, string action, string word)
+    {
+        var console = new BoardConsole(new(50, racks: 5), width, height);
+
+        console.Act($"agents {action} agent(rack=r2)", 5);
+
+        var frame = console.Terminal.App.Deck.Layout.Board;
+        var rows = console.Screen.Split('\n').Skip(frame.Y + 1);
+        var band = console.Board.Layout.Bands[1].Label;
+        var lines = rows.Skip(band.Y).Take(band.Height).ToList();
+        Assert.Contains(word, string.Concat(lines.Select(line => line[..(1 + band.Right)])));
+        Assert.Equal(1, Regex.Count(string.Concat(lines), word));
     }
 
     [Theory]

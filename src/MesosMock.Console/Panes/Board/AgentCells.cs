@@ -10,8 +10,9 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
         $"▃▅▇ CPUs in use  · no task  {ThemeMarks.Lost} task in trouble  "
         + $"{ThemeMarks.Unreachable} partitioned  {ThemeMarks.Failed} killed";
 
+    public const int TotalsWidthMin = 24;
+
     private const string ColumnMark = "▲";
-    private const int TotalsWidthMin = 24;
 
     // Lower blocks would look like an agent without tasks in ASCII.
     private static readonly string[] Heights = ["▃", "▄", "▅", "▆", "▇"];

@@ -38,6 +38,9 @@ internal sealed class AgentLine(
     /// words, so that one state has one look.</summary>
     public IReadOnlyList<BoardAgent> Peers { get; init; } = [];
 
+    /// <summary>Whether the label of the agent's group names its condition.</summary>
+    public bool IsStateAtLabel { get; init; }
+
     private int Room => area.Right - _x;
 
     private AgentCondition Condition => agent.View.Condition;
@@ -153,7 +156,8 @@ internal sealed class AgentLine(
     private string FitCondition(BoardAgent[] alike, int room)
     {
         var sign = ActiveChangeText.SignOf(Condition);
-        var word = $"{sign} {AgentConditions.WordOf(Condition)}";
+        var word = IsStateAtLabel ? sign : $"{sign} {AgentConditions.WordOf(Condition)}";
+        var joint = IsStateAtLabel ? " " : ", ";
         if (word.Length > room)
         {
             return sign;
@@ -163,7 +167,7 @@ internal sealed class AgentLine(
         var isBrief = !_isTile && alike.Max(CountTasks) > NamedTasksMin;
         var outlooks = alike.Select(one => UnconfirmedTasks.OutlookOf(one.View, view))
             .Select(wordings => isBrief ? wordings.TakeLast(1) : wordings)
-            .Select(wordings => wordings.Select(outlook => $"{word}, {outlook}"));
+            .Select(wordings => wordings.Select(outlook => word + joint + outlook));
         string[] texts =
         [
             .. outlooks.Select(wordings => wordings.FirstOrDefault(Fits, word)),

@@ -16,10 +16,12 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
     {
         foreach (var band in layout.Bands)
         {
+            var named = band.NamedCondition;
             DrawLabel(band);
+            DrawState(band, named);
             if (layout.Size != AgentSize.Cell)
             {
-                Array.ForEach(band.Slots, slot => DrawAgent(slot, band));
+                Array.ForEach(band.Slots, slot => DrawAgent(slot, band, named is not null));
             }
         }
 
@@ -37,28 +39,37 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
         }
 
         var area = band.Label;
-        var spot = new BoardSpot(BoardTarget.Of(group), area.X, area.Y, area.Width - 1, area);
+        var spot = new BoardSpot(BoardTarget.Of(group), area.X, area.Y, band.NameWidth - 1, area);
         var others = layout.Groups.Take(IdText.OthersMax).Select(other => other.Label);
         var label = IdText.FitAmong(group.Label, spot.Width - 1, others);
         var outage = FindSharedOutage(group);
         var tone = outage is { } condition ? ActiveChangeText.ToneOf(condition) : Tone.Accent;
         picture.Put(spot, new TextLine().Add(tone, label), isAlarm: outage is not null);
-        for (var y = area.Y + 1; y < area.Bottom; y++)
+        for (var y = Math.Max(area.Y + 1, band.State.Bottom); y < area.Bottom; y++)
         {
             picture.Put(area.X + 1, y, tone, y < area.Bottom - 1 ? "│" : "╰");
         }
     }
 
-    /// <returns>Null unless all agents of the group are in the same outage.</returns>
-    private static AgentCondition? FindSharedOutage(BoardGroup group)
+    /// <summary>Without a shared state, its room has the number of agents.</summary>
+    private void DrawState(BoardBand band, AgentCondition? named)
     {
-        var first = group.Agents[0].View.Condition;
-        var isShared = AgentConditions.IsOutage(first)
-            && group.Agents.All(agent => agent.View.Condition == first);
-        return isShared ? first : null;
+        if (band is not { State: { IsEmpty: false } area, Group: { } group })
+        {
+            return;
+        }
+
+        var text = named is { } condition
+            ? ToneText.Of(ActiveChangeText.ToneOf(condition), AgentConditions.WordOf(condition))
+            : ToneText.Of(Tone.Dim, Counts.Of(group.Agents.Length, "agent"));
+        picture.Put(area.X, area.Y, area.Width, text);
     }
 
-    private void DrawAgent(BoardSlot slot, BoardBand band)
+    /// <returns>Null unless all agents of the group are in the same outage.</returns>
+    private static AgentCondition? FindSharedOutage(BoardGroup group) =>
+        group.SharedTrouble is { } shared && AgentConditions.IsOutage(shared) ? shared : null;
+
+    private void DrawAgent(BoardSlot slot, BoardBand band, bool isStateAtLabel)
     {
         var agent = slot.Agents[0];
         var area = slot.Area;
@@ -73,8 +84,7 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
         BoardAgent[] peers = condition == AgentCondition.Well ? [] : [.. ByCondition[condition]];
         if (layout.Size == AgentSize.Tile)
         {
-            var hasDivider = area.X > band.Label.Right;
-            new AgentLine(picture, view, agent, area) { Peers = peers }.DrawTile(name, hasDivider);
+            CreateLine().DrawTile(name, hasDivider: area.X > band.Label.Right);
             return;
         }
 
@@ -84,7 +94,10 @@ internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLay
             picture.Put(area.Right, area.Y, Tone.Border, AgentLine.Divider);
         }
 
-        new AgentLine(picture, view, agent, area) { Peers = peers }.DrawRow(name);
+        CreateLine().DrawRow(name);
+
+        AgentLine CreateLine() =>
+            new(picture, view, agent, area) { Peers = peers, IsStateAtLabel = isStateAtLabel };
     }
 
     private void DrawCursorLine(ToneText? hint)

@@ -129,6 +129,18 @@ internal sealed record BoardGroup(string Name, string Label, BoardAgent[] Agents
         .. Agents.Select(agent => agent.View).Where(agent => !agent.HasLeft),
     ];
 
+    /// <summary>The condition of all members; null if they are well, or differ.</summary>
+    public AgentCondition? SharedTrouble
+    {
+        get
+        {
+            var first = Agents[0].View.Condition;
+            var isShared = first != AgentCondition.Well
+                && Agents.All(agent => agent.View.Condition == first);
+            return isShared ? first : null;
+        }
+    }
+
     /// <summary>The name with the number of members, such as <c>rack r5 (40 agents)</c>.</summary>
     public string Title => GroupNames.WithCount(Name, Targets.Length, "agent");
 

@@ -9,13 +9,14 @@ namespace MesosMock.Console.Panes;
 /// <param name="Area">The room of the agents; the line about the cursor may follow it.</param>
 internal sealed record BoardLayout(AgentSize Size, IReadOnlyList<BoardBand> Bands, Rectangle Area)
 {
+    /// <summary>Beside the name, a row has room for the use, an offer and the names of two tasks.
+    /// </summary>
+    public const int RowWidthMin = 33;
+
     private const int LabelWidthMax = 16;
 
     // A label has the cursor's column before it, and a blank one after it.
     private const int LabelMargins = 2;
-
-    // Beside the name, a row has room for the use, an offer and the names of two tasks.
-    private const int RowWidthMin = 33;
 
     // Beside the name, a tile has room for an offer and three symbols.
     private const int TileWidthMin = 6;
@@ -204,7 +205,20 @@ internal sealed record Grouping(string? Key, bool IsRequested);
 /// <param name="Group">The group; null if the agents have none.</param>
 /// <param name="Label">The room to the left of the agents.</param>
 /// <param name="Slots">The agents, in the order of their places.</param>
-internal sealed record BoardBand(BoardGroup? Group, Rectangle Label, BoardSlot[] Slots);
+internal sealed record BoardBand(BoardGroup? Group, Rectangle Label, BoardSlot[] Slots)
+{
+    /// <summary>The part of the label for a state that all agents share; empty for none.</summary>
+    public Rectangle State { get; init; }
+
+    /// <summary>The columns of the label's first line that the group's name may take.</summary>
+    public int NameWidth => !State.IsEmpty && State.Y == Label.Y ? State.X - Label.X : Label.Width;
+
+    /// <summary>The condition that the label names; null for none, or if it has no room.</summary>
+    public AgentCondition? NamedCondition =>
+        Group?.SharedTrouble is { } shared && AgentConditions.WordOf(shared).Length <= State.Width
+            ? shared
+            : null;
+}
 
 /// <summary>The room of one agent, or of the agents that share a cell.</summary>
 internal sealed record BoardSlot(Rectangle Area, ArraySegment<BoardAgent> Agents);

@@ -53,9 +53,10 @@ internal sealed class BoardScope(BoardAgents all)
         _shown = [.. agents];
         Opened = level.Opened is { } group ? group with { Agents = agents } : null;
         var grouping = level.Request ?? FindUsualGrouping(agents);
-        Layout = IsForAudience && !IsInGroup
+        var arranged = IsForAudience && !IsInGroup
             ? ChartRoom.KeepChart(agents, grouping, room)
             : ChartRoom.Arrange(agents, grouping, room);
+        Layout = StateRoom.AddTo(arranged);
         return Layout;
     }
 
