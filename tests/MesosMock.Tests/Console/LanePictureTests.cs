@@ -76,7 +76,7 @@ public sealed class LanePictureTests
 
     [Theory]
     [InlineData(Bug.IgnoresFailed, Fail, @"=x\.{20,} +missing")]
-    [InlineData(Bug.KeepsReplacedTasks, Partition, @"=\?+[:=]*2{10,} +2 copies")]
+    [InlineData(Bug.KeepsReplacedTasks, Partition, @"=\?+[~=]*2{10,} +2 copies")]
     public void The_picture_is_as_plain_in_ASCII(Bug bug, string line, string pattern)
     {
         var console = new PlayedConsole(bug: bug, isAscii: true);
