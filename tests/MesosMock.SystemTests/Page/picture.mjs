@@ -2,13 +2,13 @@
 import { test } from "node:test";
 import { open, sees } from "../Clients/browser/browser.mjs";
 
-test("the page shows what its picture in the manual is about", async t => {
-  const viewport = { width: 1200, height: 840 };
-  const page = await open(t, process.env.URL, { viewport, colorScheme: "dark" });
+test("the page shows what its picture in the manual is about", async (t) => {
+    const viewport = { width: 1200, height: 840 };
+    const page = await open(t, process.env.URL, { viewport, colorScheme: "dark" });
 
-  for (const pattern of process.env.SHOWS.split("\n")) {
-    await sees(page, "body", new RegExp(pattern));
-  }
+    for (const pattern of process.env.SHOWS.split("\n")) {
+        await sees(page, "body", new RegExp(pattern));
+    }
 
-  await page.screenshot({ path: process.env.FILE });
+    await page.screenshot({ path: process.env.FILE });
 });

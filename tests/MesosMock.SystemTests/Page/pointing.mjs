@@ -5,111 +5,123 @@ import { launch, startMock } from "./mock.mjs";
 
 // A button, its answer, and the place and text of a change that it causes elsewhere on the page.
 const CLICKS = [
-  ["Fail task", "force", "#timeline li", /✖/],
-  ["Partition", "partition", "#agents li", /partitioned|unreachable/],
-  ["Pause time", "time is paused", "#speed", "paused"],
-  ["Master failover", "no master", "#link", "fails over"],
+    ["Fail task", "force", "#timeline li", /✖/],
+    ["Partition", "partition", "#agents li", /partitioned|unreachable/],
+    ["Pause time", "time is paused", "#speed", "paused"],
+    ["Master failover", "no master", "#link", "fails over"],
 ];
 
-const placesOf = page => page.evaluate(() => ({
-  scrollY,
-  buttons: [...document.querySelectorAll("#buttons .act")].map(node => {
-    const { x, y } = node.getBoundingClientRect();
-    return `${Math.round(x)},${Math.round(y)}`;
-  }),
-}));
+const placesOf = (page) =>
+    page.evaluate(() => ({
+        scrollY,
+        buttons: [...document.querySelectorAll("#buttons .act")].map((node) => {
+            const { x, y } = node.getBoundingClientRect();
+            return `${Math.round(x)},${Math.round(y)}`;
+        }),
+    }));
 
-const isInSight = locator => locator.evaluate(node => {
-  const { left, top, width, height } = node.getBoundingClientRect();
-  return [top + 2, top + height - 2]
-    .every(y => node.contains(document.elementFromPoint(left + width / 2, y)));
-});
+const isInSight = (locator) =>
+    locator.evaluate((node) => {
+        const { left, top, width, height } = node.getBoundingClientRect();
+        return [top + 2, top + height - 2].every((y) =>
+            node.contains(document.elementFromPoint(left + width / 2, y)),
+        );
+    });
 
-const coveredBy = locator => locator.evaluate(node => {
-  const own = node.parentNode.getBoundingClientRect();
-  return [...document.querySelectorAll(".chaos button")].filter(one => {
-    const { left, right, top, bottom } = one.getBoundingClientRect();
-    return left < own.right && right > own.left && top < own.bottom && bottom > own.top;
-  }).map(one => one.textContent);
-});
+const coveredBy = (locator) =>
+    locator.evaluate((node) => {
+        const own = node.parentNode.getBoundingClientRect();
+        return [...document.querySelectorAll(".chaos button")]
+            .filter((one) => {
+                const { left, right, top, bottom } = one.getBoundingClientRect();
+                return left < own.right && right > own.left && top < own.bottom && bottom > own.top;
+            })
+            .map((one) => one.textContent);
+    });
 
-for (const [width, height] of [[1280, 800], [1366, 650], [1000, 700], [700, 900], [360, 640]]) {
-  test(`at ${width}x${height}, a click shows its answer and moves no button`, async t => {
-    const mock = await startMock(t);
-    await launch(mock, "shop", ["web-1", "web-2", "web-3"]);
-    const page = await open(t, mock.url, { viewport: { width, height } });
+for (const [width, height] of [
+    [1280, 800],
+    [1366, 650],
+    [1000, 700],
+    [700, 900],
+    [360, 640],
+]) {
+    test(`at ${width}x${height}, a click shows its answer and moves no button`, async (t) => {
+        const mock = await startMock(t);
+        await launch(mock, "shop", ["web-1", "web-2", "web-3"]);
+        const page = await open(t, mock.url, { viewport: { width, height } });
 
-    // The browser itself would scroll when a panel above the window grows.
-    await page.evaluate(() => void (document.body.style.overflowAnchor = "none"));
-    await sees(page, "#tiles li", /^3tasks running/);
+        // The browser itself would scroll when a panel above the window grows.
+        await page.evaluate(() => void (document.body.style.overflowAnchor = "none"));
+        await sees(page, "#tiles li", /^3tasks running/);
 
-    for (const [name, answer, place, change] of CLICKS) {
-      const pressed = button(page, name);
-      await pressed.hover();
-      const before = await placesOf(page);
-      const { y } = await pressed.boundingBox();
+        for (const [name, answer, place, change] of CLICKS) {
+            const pressed = button(page, name);
+            await pressed.hover();
+            const before = await placesOf(page);
+            const { y } = await pressed.boundingBox();
 
-      await page.mouse.down();
-      await page.mouse.up();
-      await sees(page, "#result", answer);
-      await sees(page, place, change);
+            await page.mouse.down();
+            await page.mouse.up();
+            await sees(page, "#result", answer);
+            await sees(page, place, change);
 
-      assert.deepEqual(await placesOf(page), before, name);
-      assert.ok(await isInSight(page.locator("#result")), name);
-      const result = await page.locator("#result").boundingBox();
-      assert.ok(Math.abs(result.y - y) < 160, name);
-      assert.deepEqual(await coveredBy(page.locator("#result")), [], name);
-    }
+            assert.deepEqual(await placesOf(page), before, name);
+            assert.ok(await isInSight(page.locator("#result")), name);
+            const result = await page.locator("#result").boundingBox();
+            assert.ok(Math.abs(result.y - y) < 160, name);
+            assert.deepEqual(await coveredBy(page.locator("#result")), [], name);
+        }
 
-    await assertAccessible(page);
-  });
+        await assertAccessible(page);
+    });
 }
 
-test("an Undo button stays under the pointer, whatever else begins or ends", async t => {
-  const mock = await startMock(t);
-  await launch(mock, "shop", ["web-1", "web-2"]);
-  await mock.act("fault add offer.drought --mode all");
-  await mock.act("fault add update.duplicate");
-  const page = await open(t, mock.url, { viewport: { width: 1366, height: 650 } });
-  const undo = page.getByRole("button", { name: /^Undo .*update.duplicate/ });
-  await undo.hover();
-  const before = await undo.boundingBox();
+test("an Undo button stays under the pointer, whatever else begins or ends", async (t) => {
+    const mock = await startMock(t);
+    await launch(mock, "shop", ["web-1", "web-2"]);
+    await mock.act("fault add offer.drought --mode all");
+    await mock.act("fault add update.duplicate");
+    const page = await open(t, mock.url, { viewport: { width: 1366, height: 650 } });
+    const undo = page.getByRole("button", { name: /^Undo .*update.duplicate/ });
+    await undo.hover();
+    const before = await undo.boundingBox();
 
-  await mock.act("fault heal 1");
-  await mock.act("agents partition agent:S1");
-  await mock.act("tasks force task:web-1 FAILED");
-  await sees(page, "#stories > li", "web-1");
+    await mock.act("fault heal 1");
+    await mock.act("agents partition agent:S1");
+    await mock.act("tasks force task:web-1 FAILED");
+    await sees(page, "#stories > li", "web-1");
 
-  assert.deepEqual(await undo.boundingBox(), before);
-  await page.mouse.down();
-  await page.mouse.up();
-  await sees(page, "#result", "Done");
-  assert.ok(await isInSight(page.locator("#result")));
-  await page.mouse.move(0, 0);
-  await undo.waitFor({ state: "detached" });
+    assert.deepEqual(await undo.boundingBox(), before);
+    await page.mouse.down();
+    await page.mouse.up();
+    await sees(page, "#result", "Done");
+    assert.ok(await isInSight(page.locator("#result")));
+    await page.mouse.move(0, 0);
+    await undo.waitFor({ state: "detached" });
 });
 
-test("a double click, or a held key, acts once", async t => {
-  const mock = await startMock(t);
-  await launch(mock, "shop", ["web-1", "web-2", "web-3", "web-4"]);
-  const page = await open(t, mock.url);
-  await sees(page, "#tiles li", /^4tasks running/);
+test("a double click, or a held key, acts once", async (t) => {
+    const mock = await startMock(t);
+    await launch(mock, "shop", ["web-1", "web-2", "web-3", "web-4"]);
+    const page = await open(t, mock.url);
+    await sees(page, "#tiles li", /^4tasks running/);
 
-  // The second click comes after the answer to the first.
-  await button(page, "Fail task").click();
-  await sees(page, "#tiles li", /^3tasks running/);
-  await page.mouse.down({ clickCount: 2 });
-  await page.mouse.up({ clickCount: 2 });
-  await button(page, "Kill task").focus();
-  await page.keyboard.down("Enter");
-  await sees(page, "#result", "killed");
-  await page.keyboard.down("Enter");
-  await page.keyboard.up("Enter");
-  await button(page, "S1").dblclick();
-  await mock.act("agents add");
-  await sees(page, "#agents-count", "3");
+    // The second click comes after the answer to the first.
+    await button(page, "Fail task").click();
+    await sees(page, "#tiles li", /^3tasks running/);
+    await page.mouse.down({ clickCount: 2 });
+    await page.mouse.up({ clickCount: 2 });
+    await button(page, "Kill task").focus();
+    await page.keyboard.down("Enter");
+    await sees(page, "#result", "killed");
+    await page.keyboard.down("Enter");
+    await page.keyboard.up("Enter");
+    await button(page, "S1").dblclick();
+    await mock.act("agents add");
+    await sees(page, "#agents-count", "3");
 
-  const running = (await mock.state()).tasks.filter(task => task.state === "TASK_RUNNING");
-  assert.equal(running.length, 2);
-  assert.equal(await button(page, "S1").getAttribute("aria-pressed"), "true");
+    const running = (await mock.state()).tasks.filter((task) => task.state === "TASK_RUNNING");
+    assert.equal(running.length, 2);
+    assert.equal(await button(page, "S1").getAttribute("aria-pressed"), "true");
 });
