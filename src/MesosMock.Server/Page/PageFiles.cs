@@ -12,9 +12,9 @@ internal static partial class PageFiles
 
     // The scripts form one JavaScript module: later files use the names of earlier ones.
     private static readonly string Script =
-        Read("dom.js") + Read("names.js") + Read("api.js")
-        + Read("cluster.js") + Read("timeline.js") + Read("chaos.js") + Read("ratios.js")
-        + Read("main.js");
+        Read("dom.js") + Read("names.js") + Read("api.js") + Read("selection.js")
+        + Read("cluster.js") + Read("stories.js") + Read("timeline.js") + Read("chaos.js")
+        + Read("ratios.js") + Read("main.js");
 
     /// <summary>The value of <c>Content-Security-Policy</c>.</summary>
     /// <remarks>A hash would need OpenSSL, which the native program may not find.</remarks>
