@@ -11,6 +11,20 @@ const CLICKS = [
     ["Master failover", "no master", "#link", "fails over"],
 ];
 
+const SIZES = ["1280x800", "1280x600", "1366x650", "1000x700", "700x900", "360x640"];
+
+// With scroll anchoring, Chromium and Firefox scroll by themselves when a panel grows. Safari has
+// none.
+const BROWSERS = SIZES.flatMap((size) => {
+    const [width, height] = size.split("x").map(Number);
+    return ["auto", "none"].map((anchoring) => ({
+        width,
+        height,
+        anchoring,
+        where: `at ${size} with scroll anchoring ${anchoring}`,
+    }));
+});
+
 const placesOf = (page) =>
     page.evaluate(() => ({
         scrollY,
@@ -39,20 +53,17 @@ const coveredBy = (locator) =>
             .map((one) => one.textContent);
     });
 
-for (const [width, height] of [
-    [1280, 800],
-    [1366, 650],
-    [1000, 700],
-    [700, 900],
-    [360, 640],
-]) {
-    test(`at ${width}x${height}, a click shows its answer and moves no button`, async (t) => {
+async function openAt(t, mock, { width, height, anchoring }) {
+    const page = await open(t, mock.url, { viewport: { width, height } });
+    await page.evaluate((value) => void (document.body.style.overflowAnchor = value), anchoring);
+    return page;
+}
+
+for (const browser of BROWSERS) {
+    test(`${browser.where}, a click shows its answer and moves no button`, async (t) => {
         const mock = await startMock(t);
         await launch(mock, "shop", ["web-1", "web-2", "web-3"]);
-        const page = await open(t, mock.url, { viewport: { width, height } });
-
-        // The browser itself would scroll when a panel above the window grows.
-        await page.evaluate(() => void (document.body.style.overflowAnchor = "none"));
+        const page = await openAt(t, mock, browser);
         await sees(page, "#tiles li", /^3tasks running/);
 
         for (const [name, answer, place, change] of CLICKS) {
@@ -73,33 +84,52 @@ for (const [width, height] of [
             assert.deepEqual(await coveredBy(page.locator("#result")), [], name);
         }
 
-        await assertAccessible(page);
+        if (browser.anchoring === "auto") await assertAccessible(page);
+    });
+
+    test(`${browser.where}, an Undo button stays under the pointer amid changes`, async (t) => {
+        const mock = await startMock(t);
+        await launch(mock, "shop", ["web-1", "web-2"]);
+        await mock.act("fault add offer.drought --mode all");
+        await mock.act("fault add update.duplicate");
+        const page = await openAt(t, mock, browser);
+        const undo = page.getByRole("button", { name: /^Undo .*update.duplicate/ });
+        await undo.hover();
+        const before = await undo.boundingBox();
+
+        await mock.act("fault heal 1");
+        await mock.act("agents partition agent:S1");
+        await mock.act("tasks force task:web-1 FAILED");
+        await sees(page, "#stories > li", "web-1");
+
+        assert.deepEqual(await undo.boundingBox(), before);
+        await page.mouse.down();
+        await page.mouse.up();
+        await sees(page, "#result", "Done");
+        assert.ok(await isInSight(page.locator("#result")));
+        await page.mouse.move(0, 0);
+        await undo.waitFor({ state: "detached" });
     });
 }
 
-test("an Undo button stays under the pointer, whatever else begins or ends", async (t) => {
-    const mock = await startMock(t);
-    await launch(mock, "shop", ["web-1", "web-2"]);
-    await mock.act("fault add offer.drought --mode all");
-    await mock.act("fault add update.duplicate");
-    const page = await open(t, mock.url, { viewport: { width: 1366, height: 650 } });
-    const undo = page.getByRole("button", { name: /^Undo .*update.duplicate/ });
-    await undo.hover();
-    const before = await undo.boundingBox();
+// In these windows the buttons stand beside the cluster, and stay in sight.
+for (const browser of BROWSERS.filter(({ width }) => width >= 1000)) {
+    test(`${browser.where}, no button moves at the end of a page that grows`, async (t) => {
+        const mock = await startMock(t);
+        await launch(mock, "shop", ["web-1", "web-2", "web-3"]);
+        const page = await openAt(t, mock, browser);
+        await sees(page, "#tiles li", /^3tasks running/);
+        await page.evaluate(() => scrollTo(0, document.body.scrollHeight));
+        const before = await placesOf(page);
 
-    await mock.act("fault heal 1");
-    await mock.act("agents partition agent:S1");
-    await mock.act("tasks force task:web-1 FAILED");
-    await sees(page, "#stories > li", "web-1");
+        await mock.act("agents partition agent:S1");
+        await mock.act("tasks force task:web-1 FAILED");
+        await sees(page, "#stories > li", "web-1");
 
-    assert.deepEqual(await undo.boundingBox(), before);
-    await page.mouse.down();
-    await page.mouse.up();
-    await sees(page, "#result", "Done");
-    assert.ok(await isInSight(page.locator("#result")));
-    await page.mouse.move(0, 0);
-    await undo.waitFor({ state: "detached" });
-});
+        assert.ok(before.scrollY > 0);
+        assert.deepEqual((await placesOf(page)).buttons, before.buttons);
+    });
+}
 
 test("a double click, or a held key, acts once", async (t) => {
     const mock = await startMock(t);
