@@ -255,13 +255,14 @@ internal sealed class OverviewWriter(
         json.WriteEndObject();
     }
 
-    /// <summary>What undoes all failures beside <c>heal</c>, and what is left after both.</summary>
+    /// <summary>What the button that undoes all failures runs, and what it says then.</summary>
     private void WriteHeal()
     {
-        var lines = view.ActiveChanges.Select(change => change.LineBesideHeal);
-        var left = view.ActiveChanges.Select(change => change.ConfiguredText);
-        json.WriteStrings("lines_beside_heal", lines.OfType<string>().Distinct());
-        json.WriteStrings("configured_ratios", left.OfType<string>().Distinct());
+        var plan = HealPlan.Of(view.ActiveChanges, endsConfigured: false);
+        json.WriteStartObject("heal"u8);
+        json.WriteStrings("lines", plan.Lines);
+        json.WriteString("effect"u8, UndoText.OfAll(plan, key: null));
+        json.WriteEndObject();
     }
 
     private void WriteRatios()

@@ -273,8 +273,7 @@ function send(line, isTyped = false) {
 }
 
 /**
- * `heal` alone would leave drains and lasting ratios. It comes last, since a ratio may cause a
- * failure until it is ended. Resolves as `call` does.
+ * Runs the lines that the mock names for this. Resolves as `call` does.
  * @returns {Promise<Answer<Done>>}
  */
 async function undoAll() {
@@ -282,14 +281,11 @@ async function undoAll() {
     const state = await call("GET state", { only: "overview" });
     if (!state.body) return state;
 
-    const { lines_beside_heal: lines, configured_ratios: left } = state.body.overview;
+    const { lines, effect } = state.body.overview.heal;
     const answers = [];
-    for (const line of [...lines, HEAL]) answers.push(await send(line));
+    for (const line of lines) answers.push(await send(line));
     const failed = answers.find((answer) => !answer.body);
-    if (failed || lines.length + left.length === 0) return failed ?? answers[0];
-
-    const rest = left.length > 0 ? `; the configuration's ratios stay: ${left.join(", ")}` : "";
-    return { status: 200, body: { effect: `failures undone${rest}` } };
+    return failed ?? (effect ? { status: 200, body: { effect } } : answers[0]);
 }
 
 /**

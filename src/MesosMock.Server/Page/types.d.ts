@@ -54,8 +54,7 @@ interface Overview {
     tasks: Listing<ListedTask>;
     ended: Record<Kind, boolean>;
     ratios: Ratio[];
-    lines_beside_heal: string[];
-    configured_ratios: string[];
+    heal: { lines: string[]; effect: string | null };
     frameworks: Listing<Framework>;
     active: Listing<Fault>;
     findings: Listing<Finding>;

@@ -73,10 +73,21 @@ test("Undo all failures also ends ratios and drains, and names what it leaves", 
 
     await sees(page, "#result", /Done: failures undone; the configuration's ratios stay: .*10%/);
     const { overview } = await (await fetch(`${mock.control}/state?only=overview`)).json();
-    assert.deepEqual(
-        overview.active.items.map((one) => one.text),
-        overview.configured_ratios,
-    );
+    const [left, ...others] = overview.active.items;
+    await sees(page, "#result", `ratios stay: ${left.text}`);
+    assert.deepEqual(others, []);
+});
+
+test("Undo all failures names what it has ended, as the console's key does", async (t) => {
+    const mock = await startMock(t);
+    const page = await open(t, mock.url);
+    await sees(page, "#faults-count", "Nothing is active");
+    await mock.act("agents deactivate agent:S1");
+
+    await button(page, "Undo all failures").click();
+
+    await sees(page, "#result", "Done: all is undone, including: S1 deactivated");
+    await sees(page, "#faults-count", "Nothing is active");
 });
 
 test("in a typed line, selected stands for the selection, but not in a text", async (t) => {

@@ -73,6 +73,18 @@ public sealed class HealKeyTests
     }
 
     [Fact]
+    public void A_third_quick_press_does_not_bring_a_configured_ratio_back()
+    {
+        var (cluster, console) = WithConfiguredRatio();
+        cluster.Act("ratio set task_failed=0.5");
+        console.Obey(cluster);
+
+        console.Press("!", "!", "!").Obey(cluster);
+
+        Assert.Empty(cluster.Cluster.View.ActiveChanges);
+    }
+
+    [Fact]
     public void After_another_action_the_key_names_the_configured_ratio_again()
     {
         var (cluster, console) = WithConfiguredRatio();

@@ -106,17 +106,21 @@ internal static class UndoText
         };
     }
 
-    /// <summary>The answer of the key that undoes all failures.</summary>
-    /// <param name="ended">What it has ended besides what <c>heal</c> ends.</param>
-    /// <param name="left">The ratios of the configuration, which it has left.</param>
-    /// <param name="key">That key.</param>
-    public static string OfAll(ActiveChange[] ended, ActiveChange[] left, string key)
+    /// <summary>The answer of the key or the button that undoes all failures.</summary>
+    /// <param name="plan">What it has run.</param>
+    /// <param name="key">The key, whose next press ends the rest; null for the button.</param>
+    /// <returns>Null if the answer of <c>heal</c> says it all.</returns>
+    public static string? OfAll(HealPlan plan, string? key)
     {
-        // A changed ratio is back at its configured value, which the last snapshot does not show.
-        var names = left.Select(change => change.ConfiguredText).OfType<string>();
-        return left is []
-            ? $"all is undone, including: {ActionText.List([.. ended.Select(one => one.Text)])}"
-            : $"failures undone; press {key} again to end: {ActionText.List([.. names])}";
+        if (plan.Left is not [])
+        {
+            var rest =
+                key is null ? "the configuration's ratios stay" : $"press {key} again to end";
+            return $"failures undone; {rest}: {ActionText.List([.. plan.Left])}";
+        }
+
+        string[] ended = [.. plan.Ended.Select(step => step.Text)];
+        return ended is [] ? null : $"all is undone, including: {ActionText.List(ended)}";
     }
 
     public static string OfOver(string title) => $"\"{title}\" is over already";
