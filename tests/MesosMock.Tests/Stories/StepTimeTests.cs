@@ -35,6 +35,18 @@ public sealed class StepTimeTests
     }
 
     [Fact]
+    public void A_retry_stands_below_the_failure_that_it_follows()
+    {
+        var run = new ScriptedRun().Play(
+            "launch a.1; wait 15; ratio set task_failed=1 --every 4s",
+            "wait 2; launch a.2; launch a.3; wait 1");
+
+        var steps = string.Join('\n', run.Story.Steps.Select(step => step.Text));
+
+        Assert.Matches(@"launched a\.2 on S\d\n.*FAILED: a\.2\n.*launched a\.3 ", steps);
+    }
+
+    [Fact]
     public void A_job_that_has_finished_behind_a_partition_has_not_run_again()
     {
         var design = new JobDesign(JobHabit.DropsFailed);

@@ -43,7 +43,9 @@ internal sealed class StorySteps(Instant start)
 
     public void Add(Instant time, StepText text, bool isCaused)
     {
-        var line = _lines.FindLast(kept => kept.Text.EqualsExceptForName(text)
+        // In a line above the newest failure, a retry would seem to come before that failure.
+        var first = text.IsStart ? _lines.FindLastIndex(kept => kept.Text.IsFailure) + 1 : 0;
+        var line = _lines.Skip(first).LastOrDefault(kept => kept.Text.EqualsExceptForName(text)
             && kept.IsCaused == isCaused
             && time - kept.Last <= SameLineGapMax);
         if (line is null)
@@ -223,6 +225,12 @@ internal sealed partial record StepText(
     /// <summary>Whether the step tells of TASK_FINISHED.</summary>
     public bool IsFinish { get; private init; }
 
+    /// <summary>Whether the step tells of a task that has failed or is lost.</summary>
+    public bool IsFailure { get; private init; }
+
+    /// <summary>Whether the step tells of a launch, or of TASK_RUNNING.</summary>
+    public bool IsStart { get; private init; }
+
     /// <inheritdoc cref="StoryStep.IsKill"/>
     public bool IsKill { get; private init; }
 
@@ -278,6 +286,7 @@ internal sealed partial record StepText(
         OfCall($"{task.Framework.Info.Name} launched", task.Label) with
         {
             Agent = SelectorMatcher.ShortIdOf(task.Agent),
+            IsStart = true,
         };
 
     public static StepText OfIgnoredWindow(ClusterTask task) =>
@@ -307,6 +316,8 @@ internal sealed partial record StepText(
                 Task = task,
                 NamesTaskState = true,
                 IsFinish = entry.TaskState == Protocol.V1.TaskState.Finished,
+                IsFailure = entry.TaskState?.IsFailure() is true,
+                IsStart = entry.TaskState == Protocol.V1.TaskState.Running,
             },
         { EventType: EventType.Rescind } =>
             new(StoryStepKind.Told, $"{prefix} RESCIND of", entry.Detail ?? "") { Noun = "offer" },
