@@ -1,4 +1,5 @@
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Judging;
 
 namespace MesosMock.Tests.Console;
 
@@ -37,6 +38,18 @@ public sealed class LanePictureTests
 
         // On the board, these mean a shortage and the expected services.
         Assert.DoesNotMatch("[▒╌]", screen);
+    }
+
+    [Fact]
+    public void A_job_has_finished_although_its_old_copy_is_lost_after_that()
+    {
+        var run = new ScriptedRun("kind = 'queue'", runFor: "60s").Play(
+            "launch a.1=a; wait 15; agents partition task:a.1 --detect 1s; wait 3; launch a.2=a",
+            "wait 3; finish a.2; wait 3; agents gone agent(state=unreachable); wait 3");
+
+        var screen = new PlayedConsole(120, 35, run: run.Hand).Wait(0).Press("8").Screen;
+
+        Assert.Matches(@"\n║ a .* finished ", screen);
     }
 
     [Theory]

@@ -200,12 +200,16 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
     /// <param name="now">The bar at the window's end; null if there is none.</param>
     private string Describe(Lane[] lanes, List<Bar> bars, List<TaskEnd> ends, Bar? now)
     {
-        var state = LaneStates.WordOf(StretchAt(lanes[^1], _end)?.State ?? "");
+        var last = StretchAt(lanes[^1], _end);
+        var state = LaneStates.WordOf(last?.State ?? "");
         var failures = ends.FindAll(end => end.IsFailure);
         var outages = bars.Count(bar => bar.Kind == BarKind.Away);
         var length = now is null ? "" : Text(now.To - now.From);
         var isLongGap = now is { Kind: BarKind.Missing or BarKind.Away }
             && now.To - now.From > window.Length / 4;
+
+        // An older copy of a job may end after the retry has finished.
+        var hasFinished = last?.State == LaneStates.Finished && !lanes[^1].IsService;
         return now?.Kind switch
         {
             BarKind.Twice => $"{now.Copies} copies for {length}",
@@ -217,7 +221,7 @@ internal sealed class PictureRows(Timeline timeline, TimeWindow window)
             BarKind.Running when state == LaneStates.NewId => "back with a new id",
             BarKind.Running => DescribeRunning(lanes[0].Kind, bars),
             _ when lanes[^1].WasKilled => "killed on request",
-            _ when ends is [.., { IsFailure: false }] => "finished",
+            _ when hasFinished || ends is [.., { IsFailure: false }] => "finished",
             _ => $"{state}, no retry",
         };
     }
