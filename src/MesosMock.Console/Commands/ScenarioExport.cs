@@ -11,7 +11,9 @@ internal static class ScenarioExport
     private const string AsTalk = "talk";
 
     private static readonly FormField KindField = new(
-        "export as", $"{AsTest} (for scenario run), or {AsTalk} (for --script)", AsTest);
+        "export as",
+        $"type {AsTest} (for scenario run), or {AsTalk} (to present with --script)",
+        AsTest);
 
     public static readonly (string Name, string Text) Hint =
         (GlobalKeys.Export, "to export it as a test");

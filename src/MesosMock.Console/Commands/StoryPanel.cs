@@ -22,6 +22,8 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private const string Separator = " · ";
     private const string Earlier = "earlier:";
 
+    private const string TitleOfStories = "What followed: → its effects, · later steps";
+
     // A passed story keeps its steps for this long after its verdict.
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(15);
 
@@ -37,8 +39,9 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     public string Title => Context.Verdicts.All.Count switch
     {
         0 when !Context.HasTalk => "Next step",
-        <= 1 => "What followed",
-        _ => $"What followed ─ press {app.KeyOf(GlobalKeys.Stories)} for all verdicts",
+        0 => "What followed",
+        1 => TitleOfStories,
+        _ => $"{TitleOfStories} ─ press {app.KeyOf(GlobalKeys.Stories)} for all verdicts",
     };
 
     private ConsoleContext Context => app.Context;

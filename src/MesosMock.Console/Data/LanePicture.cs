@@ -89,7 +89,7 @@ internal sealed class LanePicture(
         line.In(Tone.Failed).Add(FailureSign).Add(Tone.Dim, " fails  ");
         line.In(Tone.Away).Add(EndSign).Add(Tone.Dim, " ends  ");
         Explain(BarKind.Missing, "= no task");
-        Explain(BarKind.Away, "unreachable");
+        Explain(BarKind.Away, "no contact");
         Explain(BarKind.Twice, "= runs twice");
         return line.Finish();
 

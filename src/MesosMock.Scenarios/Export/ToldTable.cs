@@ -20,9 +20,18 @@ internal static class ToldTable
                    select failure;
         var all = FailureCounts.Of(told);
         var counts = all with { Agents = Math.Min(all.Agents, AgentsMax) };
-        return counts.ToTomlLine() is { } line
-            ? ["", "# The story had at least these failures. A pass with fewer says so.", line]
-            : [];
+        if (counts.ToTomlLine() is not { } line)
+        {
+            return [];
+        }
+
+        return
+        [
+            "",
+            "# How many failures the story had, at least; a work is one service or job.",
+            "# A run with fewer still passes, and its report names the difference.",
+            line,
+        ];
     }
 
     public static IEnumerable<string> LinesOf(StepList steps, ExportScope scope, ClusterView view)

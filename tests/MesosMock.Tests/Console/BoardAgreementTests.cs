@@ -8,7 +8,7 @@ namespace MesosMock.Tests.Console;
 /// <summary>The board shows the pace of jobs, and never contradicts a story that asks.</summary>
 public sealed class BoardAgreementTests
 {
-    private const string Stopped = @"none for 5 min; before, one every \d+(\.\d)? s";
+    private const string Stopped = @"no new job for 5 min; before, one every \d+(\.\d)? s";
 
     private static readonly FrameworkTraits Stopping =
         new(Bug.StopsLaunchingAfterReconnect, Purpose.Queue);
@@ -34,8 +34,8 @@ public sealed class BoardAgreementTests
 
     [Theory]
     [InlineData(78, Stopped)]
-    [InlineData(55, "none for 5 min")]
-    [InlineData(36, "none for 5 min")]
+    [InlineData(55, "no new job for 5 min")]
+    [InlineData(36, "no new job for 5 min")]
     public void A_narrow_line_keeps_the_warning_that_the_jobs_have_stopped(int width, string text)
     {
         var console = StopQueue();
@@ -52,7 +52,7 @@ public sealed class BoardAgreementTests
 
         line.Draw(picture, y: 0, line.NameWidth, hasJobsRow: false, limitsKey: null);
 
-        Assert.Contains(picture.Texts, one => one.Text.Text.Contains("jobs: none for 5 min"));
+        Assert.Contains(picture.Texts, one => one.Text.Text.Contains("jobs: no new job for 5 min"));
     }
 
     [Theory]

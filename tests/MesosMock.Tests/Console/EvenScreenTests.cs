@@ -113,7 +113,7 @@ public sealed class EvenScreenTests
     {
         var console = new BoardConsole(new(5), 120, 35);
         Assert.Matches(
-            @"get FAILED .*\n.*get DROPPED .*\n.*agents are killed .*\n.*free resources are lost",
+            @"get FAILED .*\n.*get DROPPED .*\n.*agents are killed .*\n.*random resource shortage",
             console.Screen);
 
         console.Press("6 End 1").Act("ratio set agent_restarted=0.01");

@@ -18,7 +18,8 @@ public sealed class TrendChartTests
             @"shop ━ services running ╌ expected ▆ 80 tasks hit.*▼ kill rack r2", screen);
         Assert.Matches(@"480┤ +━+┓╌+ ", screen);
         Assert.Matches(@"400┤ +400┗━+ ", screen);
-        Assert.Matches(@" 0┤ +▆ +", screen);
+        Assert.Matches(@" │ +▆ +", screen);
+        Assert.DoesNotContain(" 0┤", screen);
         Assert.Matches(@"└─+.* -0:45 ─+ -0:30 ─*▼─* -0:15 ─+ ", screen);
     }
 
@@ -116,7 +117,7 @@ public sealed class TrendChartTests
     [InlineData(99, 100, "⣶⣿")]
     [InlineData(1, 100, "⣤⣿")]
     [InlineData(0, 5, "⣀⣿")]
-    [InlineData(6, 5, "⣿⣶")]
+    [InlineData(6, 5, "⣿⣿")]
     [InlineData(300, 300, "⣿⣿")]
     public void A_sparkline_measures_the_services_against_the_expected_number(
         int running, int expected, string signs)

@@ -71,8 +71,8 @@ internal static class ExpectationForm
         [
             new(FrameworkDesign.TimeoutKey, new(
                 "time limit to recover",
-                "such as 10s, or never for a debugger; a recovery that needs more than a quarter "
-                    + "of it is weak",
+                "such as 10s, or \"never\" while you debug; a recovery that needs more than a "
+                    + "quarter of it is weak",
                 Mark(limit, statedLimit is not null, Default))),
             new(RunTimes.Key, new(label, runTimeHelp, RunTimes.Format(runTime))),
             new(FrameworkDesign.KindKey, new(

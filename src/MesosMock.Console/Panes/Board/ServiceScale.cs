@@ -29,8 +29,9 @@ internal sealed class ServiceScale
 
         // The surplus and the expected number take a row each.
         var isCramped = Highest > Expected && _dipRows == DipRowsMin && rows < DipRowsMin + 2;
-        HasZero = !isCramped || samples.Any(one => one.Running == 0 || one.Expected == 0);
-        Rows = HasZero ? rows : rows + 1;
+        var usesZero = samples.Any(one => one.Running == 0 || one.Expected == 0);
+        LabelsZero = usesZero || _dipRows == 0;
+        Rows = isCramped && !usesZero ? rows + 1 : rows;
         _expectedRow = FindExpectedRow();
     }
 
@@ -44,12 +45,13 @@ internal sealed class ServiceScale
         get
         {
             int[] labels = [.. ((int[])[Highest, Lowest]).Where(HasOwnRow), Expected];
-            return HasZero ? [.. labels, 0] : labels;
+            return LabelsZero ? [.. labels, 0] : labels;
         }
     }
 
-    /// <summary>False if the row of 0 is unused, and the dips need it.</summary>
-    private bool HasZero { get; }
+    /// <summary>Right above an unused 0, a small dip would look like the loss of nearly all
+    /// services.</summary>
+    private bool LabelsZero { get; }
 
     private int Expected { get; }
 

@@ -71,7 +71,6 @@ internal sealed class TrendChart
         var seconds = trend.IsOfJobs ? 2 : 1;
         var halves = ReadColumns(trend, 2 * width, seconds, alignment: 2);
         var high = FindHigh(halves, trend.IsOfJobs);
-        var hasSurplus = halves.Any(sample => sample?.Running > sample?.Expected);
         var line = new TextLine();
         foreach (var pair in halves.Chunk(2))
         {
@@ -88,7 +87,7 @@ internal sealed class TrendChart
         return line.Finish();
 
         double ShareOf(TrendSample sample) =>
-            trend.IsOfJobs ? (double)sample.Finished / high : ShareOfServices(sample, hasSurplus);
+            trend.IsOfJobs ? (double)sample.Finished / high : ShareOfServices(sample);
     }
 
     public void Draw(BoardPicture picture, IEnumerable<TrendMark> marks)
@@ -124,20 +123,16 @@ internal sealed class TrendChart
     private static Tone ToneOf(HealthState state, Trend trend) =>
         trend.IsOfJobs && state == HealthState.Recovering ? Tone.Running : HealthLook.ToneOf(state);
 
-    /// <summary>A sparkline has few levels and no scale. So the expected number always has the same
-    /// height, and any other number is at least a level away.</summary>
-    /// <param name="sample">The services.</param>
-    /// <param name="hasSurplus">Whether the top is needed for more than the expected.</param>
-    private static double ShareOfServices(TrendSample sample, bool hasSurplus)
+    /// <summary>A sparkline has few levels and no scale, so anything below the top reads as a loss.
+    /// Any lack is at least a level deep, and only the colour shows a surplus.</summary>
+    private static double ShareOfServices(TrendSample sample)
     {
         const double Level = 0.3;
-        var expected = hasSurplus ? 1 - Level : 1;
         return sample.Running switch
         {
             0 => 0,
-            var running when running > sample.Expected => 1,
-            var running when running == sample.Expected => expected,
-            var running => (expected - Level) * running / sample.Expected,
+            var running when running >= sample.Expected => 1,
+            var running => (1 - Level) * running / sample.Expected,
         };
     }
 

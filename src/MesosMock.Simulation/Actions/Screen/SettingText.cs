@@ -27,7 +27,11 @@ internal static class SettingText
         ["task_gone_by_operator"] =
             new("end", "ending", "end", Jobs) { Rest = " as GONE_BY_OPERATOR" },
         ["task_unreachable"] = new("make", "making", "become", Jobs) { Rest = " unreachable" },
-        ["task_error"] = new("refuse", "refusing", "refused", Launches) { IsPassive = true },
+        ["task_error"] = new("refuse", "refusing", "refused", Launches)
+        {
+            IsPassive = true,
+            Rest = " with ERROR",
+        },
         ["task_lost_recovered"] = new("bring back", "bringing back", "come back", "lost tasks"),
         ["agent_killed"] = new("kill", "killing", "killed", Agents) { IsPassive = true },
         ["agent_partitioned"] =
@@ -64,8 +68,8 @@ internal static class SettingText
         ["delay_task_lost_recovered"] = "LOST tasks come back after",
         ["send_task_staging"] = "send TASK_STAGING",
         ["follow_capabilities"] = "LOST unless PARTITION_AWARE",
-        ["resources_lost"] = "free resources are lost",
-        ["resources_interval"] = "resources are lost every",
+        ["resources_lost"] = "random resource shortage",
+        ["resources_interval"] = "shortage ratio applies every",
         ["delay_resources_return"] = "resources return after",
         ["competitors"] = "competing frameworks",
         ["competitor_cpus"] = "CPUs that each one wants",
@@ -134,7 +138,7 @@ internal static class SettingText
     {
         // With "for", the one hit of a short ratio would read as an outage of that length.
         var isShort = change.Keys.All(key => change.Length <= IntervalOf(key, change));
-        var lengthOfTitle = DescribeLength(change, isShort ? "within" : "for");
+        var lengthOfTitle = isShort ? " once" : DescribeLength(change);
         if (!AreEndsOfTasks(change))
         {
             var titles = change.Keys.Select(key => TitleOf(key, change));
@@ -261,8 +265,8 @@ internal static class SettingText
     private static string WholeOf(EmulationSetting ratio, SettingChange change) =>
         change.Every is null ? Ratios[ratio.Name].Whole : AllOf(ratio);
 
-    private static string DescribeLength(SettingChange change, string joint = "for") =>
-        change.Length is { } time ? $" {joint} {DurationText.Format(time)}" : "";
+    private static string DescribeLength(SettingChange change) =>
+        change.Length is { } time ? $" for {DurationText.Format(time)}" : "";
 
     /// <summary>Whether the change is about more ratios of tasks than a line has room for.
     /// </summary>

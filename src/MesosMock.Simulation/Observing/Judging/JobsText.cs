@@ -49,12 +49,12 @@ internal static class JobsText
             count > 0 ? [(", ", false), ($"{count:N0} {words}", isWarning)] : [];
     }
 
-    /// <summary>Such as <c>none for 5 min; before, one every 4 s</c>.</summary>
+    /// <summary>Such as <c>no new job for 5 min; before, one every 4 s</c>.</summary>
     public static string Of(PaceView pace) => pace.StoppedFor is { } time
         ? $"{OfStop(time)}; before, {OfPace(pace.Usual)}"
         : OfPace(pace.Usual);
 
-    public static string OfStop(TimeSpan time) => $"none for {SpanText.Rough(time)}";
+    public static string OfStop(TimeSpan time) => $"no new job for {SpanText.Rough(time)}";
 
     /// <summary>Such as <c>one every 4 s</c>.</summary>
     public static string OfPace(TimeSpan usual) => usual >= PaceMin
