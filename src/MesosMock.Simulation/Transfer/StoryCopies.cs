@@ -83,7 +83,8 @@ internal static class StoryCopies
 
     private static FailureKind CopyFailure(ViewCodec codec, FailureKind? source) => new(
         codec.Name(source?.Action),
-        codec.NumberOrNull(source?.State));
+        codec.NumberOrNull(source?.State),
+        codec.Text(source?.Subject));
 
     private static StoryFramework CopyFramework(ViewCodec codec, StoryFramework? source) => new(
         codec.Name(source?.Name),

@@ -56,6 +56,19 @@ public sealed class RepetitionExportTests
         Assert.Equal(steps, Regex.Count(run.ExportFailed(), "do = "));
     }
 
+    [Theory]
+    [InlineData("fault add update.duplicate --for 5s", "fault add launch.lost --max 1")]
+    [InlineData("ratio set task_failed=1 for 1s", "ratio set task_dropped=1 for 1s")]
+    public void Another_fault_or_ratio_is_no_repetition(string passed, string other)
+    {
+        var run = new HandRun();
+
+        var first = run.Act(passed, 40).Failure;
+
+        Assert.Equal(first, run.Act(passed, 40).Failure);
+        Assert.NotEqual(first, run.Act(other, 40).Failure);
+    }
+
     internal static async Task AssertTellsApartAsync(
         string export, FrameworkTraits buggy, FrameworkTraits correct)
     {
