@@ -41,8 +41,8 @@ public sealed class BacklogTests
     }
 
     [Theory]
-    [InlineData(30, 2)]
-    [InlineData(60, 3)]
+    [InlineData(60, 2)]
+    [InlineData(110, 3)]
     [Trait(Tier.Name, Tier.Fast)]
     public void More_jobs_at_a_time_are_expected_only_long_after_a_failure(int jobs, int level)
     {

@@ -423,8 +423,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         launch.Fate = fate;
         launch.EndedAt = now;
         Waits.OnEnd(launch);
-        var isAmidFailure = accounts.IsAmidFailure || fate == JobFate.Lost;
-        Flow.Add(now, RunningJobs, isAmidFailure, isFinish: fate == JobFate.Finished);
+        Flow.Add(now, RunningJobs, accounts.IsAmidFailure, isFinish: fate == JobFate.Finished);
         if (fate == JobFate.Lost)
         {
             launch.NoteProgram();

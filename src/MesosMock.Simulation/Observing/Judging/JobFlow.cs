@@ -44,7 +44,8 @@ internal sealed class JobFlow
 
     /// <param name="at">The present.</param>
     /// <param name="live">How many jobs run now.</param>
-    /// <param name="isAmidFailure">Whether a failure may be holding jobs up.</param>
+    /// <param name="isAmidFailure">Whether the failure of an action may be holding jobs up.
+    /// Those of the configuration never end, so their backlog is usual.</param>
     /// <param name="newJob">The name of the job that has begun; null for none.</param>
     /// <param name="isFinish">Whether a job has finished.</param>
     public void Add(
@@ -56,7 +57,9 @@ internal sealed class JobFlow
         }
 
         _eventsSinceFailure = isAmidFailure ? 0 : _eventsSinceFailure + 1;
-        if (_eventsSinceFailure >= EventsMax)
+
+        // A backlog outlasts its story, and must have left the events, too.
+        if (_eventsSinceFailure >= 2 * EventsMax)
         {
             _usualLevel = null;
         }
