@@ -5,6 +5,23 @@ namespace MesosMock.Tests.Judging;
 /// <summary>When a framework's line calls it recovered, failing or silent.</summary>
 public sealed class LineStateTests
 {
+    [Fact]
+    public void A_framework_that_has_always_held_offers_may_hold_them_after_a_failed_story()
+    {
+        var run = new ScriptedRun("timeout = '10s'").Play("launch a.1 b.1; hold-offers");
+        Watch(seconds: 15);
+        run.Play("fail a.1");
+        Watch(seconds: 20);
+        Assert.Equal("Fail WorkMissing", run.Outcome);
+
+        run.Play("launch a.2; reconnect");
+
+        Assert.Equal([HealthState.Steady], Watch(seconds: 10).Skip(2).Distinct());
+
+        List<HealthState> Watch(int seconds) =>
+            [.. Enumerable.Range(0, seconds).Select(_ => run.Play("wait 1").Line.State)];
+    }
+
     [Theory]
     [InlineData("1s", true)]
     [InlineData("60s", false)]

@@ -106,6 +106,9 @@ internal sealed class ScriptedRun
             case ["stop-acknowledging"]:
                 _client?.Acknowledges = false;
                 break;
+            case ["hold-offers"]:
+                _client?.HoldsOffers = true;
+                break;
             case ["forget-id"]:
                 _client?.ForgetId();
                 break;
@@ -173,6 +176,9 @@ internal sealed class ScriptedRun
 
         public bool Acknowledges { get; set; } = true;
 
+        /// <summary>Whether it keeps the offers that it has no task for.</summary>
+        public bool HoldsOffers { get; set; }
+
         public void ForgetId()
         {
             Id = null;
@@ -190,6 +196,11 @@ internal sealed class ScriptedRun
 
         protected override void OnTick()
         {
+            if (HoldsOffers && tasks.Count == 0)
+            {
+                return;
+            }
+
             foreach (var offer in _offers.ToList())
             {
                 if (LaunchesPod)

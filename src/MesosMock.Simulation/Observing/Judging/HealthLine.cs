@@ -33,6 +33,9 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private bool _isOwnDisturbed;
     private (long Launches, int Tasks, string? Stream) _polledFor;
 
+    // A judge that begins right after a failure has no calm time in which to learn this.
+    private bool _holdsOffers;
+
     private (Poll? Poll, TaskCopy[] Tasks) _copies = (null, []);
     private AskedDifferences? _asked;
     private Trouble? _trouble;
@@ -70,6 +73,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     public void OnStoryPoll(Judge judge, Judgement judgement)
     {
+        _holdsOffers |= judge.HoldsOffers;
         if (judge == _lastLimit.Judge && judgement.TimeLeft > _lastLimit.TimeLeft)
         {
             _limitRestartedAt = RealNow;
@@ -335,8 +339,14 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     /// <summary>If the framework has killed a healthy task and launched it again, the line shows
     /// that kill only while the story is open.</summary>
-    private Problem? ProblemOf(Judge judge) => WithoutCalm(judge.PresentProblem)
-        ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
+    private Problem? ProblemOf(Judge judge)
+    {
+        var problem = WithoutCalm(judge.PresentProblem)
+            ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
+        var isUsual = judge == _own && _holdsOffers
+            && problem is { Kind: ProblemKind.OffersUnanswered };
+        return isUsual ? null : problem;
+    }
 
     /// <summary>The line also shows a task that was unhealthy before the failure.</summary>
     private Problem? ProblemOrSuspicionOf(Judge judge)
@@ -446,6 +456,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     {
         judge.TakesCensus = isSmall;
         judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));
+        _holdsOffers |= judge.HoldsOffers;
     }
 
     /// <summary>Without a story, a framework may leave whenever it likes.</summary>

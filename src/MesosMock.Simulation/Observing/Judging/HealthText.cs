@@ -203,7 +203,7 @@ internal static class HealthText
             ProblemKind.NotSubscribed => "not subscribed",
             ProblemKind.StreamSilent => "its stream is silent",
             ProblemKind.Unanswered => "does not answer",
-            ProblemKind.OffersUnanswered => $"has held its offers for {problem.Found:0} s",
+            ProblemKind.OffersUnanswered => "has not answered its offers",
             ProblemKind.CallFlood => $"{problem.Found:N0} calls a second",
             ProblemKind.WorkMissing when problem.Tasks.Count is > 0 and <= NamesMax =>
                 $"{tasks} missing",

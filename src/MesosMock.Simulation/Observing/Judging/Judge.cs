@@ -49,6 +49,9 @@ internal sealed class Judge
 
     public JudgeSettings Expected { get; private set; } = new();
 
+    /// <inheritdoc cref="Responsiveness.HoldsOffers"/>
+    public bool HoldsOffers => _answers.HoldsOffers;
+
     public Expectation Expectation => _kinds.Expectation;
 
     public HealthHistory History => _recorder.History;

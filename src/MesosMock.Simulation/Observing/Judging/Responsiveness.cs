@@ -14,7 +14,6 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     // A framework that is silent for this long has stood still.
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(1);
 
-    private bool _holdsOffers;
     private bool _hasAnsweredLate;
     private long _launchesAtStep;
     private Instant _answeredAt;
@@ -34,6 +33,9 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     /// <summary>Whether the framework has made no call since offers or updates that came a while
     /// ago.</summary>
     public bool IsSilent => Now - _silence?.Since >= AnswerTime;
+
+    /// <summary>Whether the framework has been seen to hold offers by design.</summary>
+    public bool HoldsOffers { get; private set; }
 
     private Framework Framework => presence.Framework;
 
@@ -93,7 +95,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
             _oldest = (offer, ran - Durations.Max(TimeSpan.Zero, age - time.Stalled - time.Lost));
         }
 
-        _holdsOffers |= ran - _oldest.Value.Since >= HoldTime;
+        HoldsOffers |= ran - _oldest.Value.Since >= HoldTime;
     }
 
     /// <summary>Tracks the framework's silence; call it at each poll.</summary>
@@ -179,7 +181,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
 
     private Problem? FindSilence()
     {
-        if (_silence is not { } silence || _holdsOffers || _hasAnsweredLate || !MustAnswer())
+        if (_silence is not { } silence || HoldsOffers || _hasAnsweredLate || !MustAnswer())
         {
             return null;
         }
@@ -194,7 +196,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     /// calls are no answer.</summary>
     private Problem? FindUnansweredOffers()
     {
-        if (_unanswered is not { } open || _holdsOffers || _hasAnsweredLate
+        if (_unanswered is not { } open || HoldsOffers || _hasAnsweredLate
             || Metrics.OffersDeclined == 0 || MayHaveLostMessage())
         {
             return null;
