@@ -265,8 +265,13 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
             .Select(story => story.Judgement)
             .OfType<Judgement>()
             .SelectMany(judgement => judgement.Differences.Prepend(judgement.Problem));
-        return problems.Any(one => one?.Damage == Damage.Twice && one.Framework == Health?.Name)
-            || Health is null or { State: HealthState.Failing, Problem.Damage: Damage.Twice };
+        return Health is null
+            || problems.Any(one => IsOfJobs(one) && one?.Framework == Health.Name)
+            || (Health.State == HealthState.Failing && IsOfJobs(Health.Problem));
+
+        // A service that runs twice says nothing about the jobs beside it.
+        bool IsOfJobs(Problem? problem) => problem is { Damage: Damage.Twice }
+            && !(Health.HasServices && (problem.IsOfWorkload || problem.IsOfHealthyTask));
     }
 
     /// <summary>The counts, and as much as there is room for of the pace and the advice. A warning
