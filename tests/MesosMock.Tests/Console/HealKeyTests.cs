@@ -82,6 +82,7 @@ public sealed class HealKeyTests
         console.Press("!", "!", "!").Obey(cluster);
 
         Assert.Empty(cluster.Cluster.View.ActiveChanges);
+        Assert.DoesNotContain("again", console.Screen());
     }
 
     [Fact]

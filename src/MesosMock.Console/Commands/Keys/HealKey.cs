@@ -13,6 +13,7 @@ internal sealed class HealKey(ConsoleContext context)
 
     // The plan of the press that awaits its answer.
     private HealPlan? _press;
+    private bool _endsConfigured;
 
     // The heal whose answer has named what the next press ends, for as long as the user sees that.
     private long? _healWithRest;
@@ -25,13 +26,14 @@ internal sealed class HealKey(ConsoleContext context)
         }
 
         var seesRest = _healWithRest is { } heal && context.Status.BeforeKey?.Action == heal;
-        var endsConfigured = seesRest || _press is { Left: not [] };
+        var followsRest = _press is { } last && (_endsConfigured || last.Left is not []);
+        _endsConfigured = seesRest || followsRest;
         if (_press is null)
         {
             _sentLines.Clear();
         }
 
-        var plan = HealPlan.Of(context.View?.ActiveChanges ?? [], endsConfigured);
+        var plan = HealPlan.Of(context.View?.ActiveChanges ?? [], _endsConfigured);
         _press = plan;
         foreach (var line in plan.Lines.Except(_sentLines))
         {
