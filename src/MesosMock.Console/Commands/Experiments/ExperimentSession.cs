@@ -260,7 +260,7 @@ internal sealed class ExperimentSession(ConsoleContext context)
         }
 
         var health = context.View?.Health.FirstOrDefault(one => one.Id == framework.Id);
-        if (health is { Problem: not null })
+        if (health is { Problem: not null } or { Refusal: not null })
         {
             var key = context.KeyOf(ResetKeys.Name, context.Everywhere);
             return $"the framework has not recovered; press {key} to start over";
