@@ -98,7 +98,10 @@ internal sealed class FailureCount(Simulator simulator)
         {
             Count++;
             _failedTasks++;
-            _lostLaunches -= task.IsLaunchLost && _lostLaunches > 0 ? 1 : 0;
+
+            // The tasks of a group were one launch.
+            var endsLaunch = task.IsLaunchLost && task == (task.Group?[0] ?? task);
+            _lostLaunches -= endsLaunch && _lostLaunches > 0 ? 1 : 0;
         }
 
         // The work of a replaced task goes on without it, and a known task needs only one recovery.
