@@ -210,7 +210,7 @@ internal sealed class ConsoleCommands(
             {
                 IsHidden = context.Facts.IsRemote,
             },
-            new(ScenarioExport.Command, "exports the run as a test", KeyOf(GlobalKeys.Export))
+            new(ScenarioExport.Command, "exports a test or a talk", KeyOf(GlobalKeys.Export))
             {
                 Keywords = "save, regression test",
             },

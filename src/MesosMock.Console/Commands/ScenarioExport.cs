@@ -56,7 +56,7 @@ internal static class ScenarioExport
 
     public static Form FormOf(StoryChoice story, ConsoleContext context)
     {
-        var help = $"{OneStory}, or {WholeRun} for every failure so far";
+        var help = $"\"{OneStory}\" with what led to it, or \"{WholeRun}\" your actions so far";
         FormField[] fields =
             [CreateFileField(), new("failures to export", help, OneStory), KindField];
         return new Form($"export: {story.Title}", fields, texts =>

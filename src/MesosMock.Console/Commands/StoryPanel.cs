@@ -22,7 +22,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     private const string Separator = " · ";
     private const string Earlier = "earlier:";
 
-    private const string TitleOfStories = "What followed: → its effects, · later steps";
+    private const string TitleOfStories = $"What followed {StoryText.Legend}";
 
     // A passed story keeps its steps for this long after its verdict.
     private static readonly TimeSpan FoldTime = TimeSpan.FromSeconds(15);

@@ -28,8 +28,8 @@ internal static class ToldTable
         return
         [
             "",
-            "# How many failures the story had, at least; a work is one service or job.",
-            "# A run with fewer still passes, and its report names the difference.",
+            "# The story's failures on one agent, of one service or job, and its failed agents.",
+            "# A run with fewer can pass, but its report then says \"not verified\".",
             line,
         ];
     }

@@ -103,7 +103,7 @@ internal sealed record AgentChange(string Text, string Summary, string PluralSum
 
     public static AgentChange Back { get; } = FromState("back");
 
-    public static AgentChange BackInTime { get; } = FromState("back before it was given up");
+    public static AgentChange BackInTime { get; } = FromState("back within the master's timeout");
 
     public static AgentChange Drained { get; } = FromState("drained");
 

@@ -18,7 +18,7 @@ public sealed class BoardAgreementTests
     {
         var console = StartQueue(new(Purpose: Purpose.Queue));
 
-        Assert.Matches(@"jobs: \d+ finished; one every \d+(\.\d)? s", console.Screen);
+        Assert.Matches(@"jobs: \d+ finished; a new one every \d+(\.\d)? s", console.Screen);
         Assert.Empty(WarningsOf(console, width: 78));
     }
 

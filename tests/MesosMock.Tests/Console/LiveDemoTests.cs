@@ -67,7 +67,9 @@ public sealed class LiveDemoTests
 
         Assert.StartsWith("told flawed: 3 tasks FAILED: work-", story.Steps[0].Text);
         Assert.StartsWith("flawed launched 3 tasks", story.Steps[1].Text);
-        Assert.StartsWith("0 of 3 running after 4 s; still STARTING: work-", story.End);
+        Assert.Matches(
+            @"^0 of 3 running after 4 s; the others have yet to start, such as work-.* \(STARTING",
+            story.End);
     }
 
     [Fact]

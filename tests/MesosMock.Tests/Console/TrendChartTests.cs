@@ -127,6 +127,16 @@ public sealed class TrendChartTests
         Assert.Equal(signs, TrendChart.Sparkline(trend, 2, GraphSymbols.Braille).Text);
     }
 
+    [Fact]
+    public void A_sparkline_shows_a_copy_that_fails_the_framework_by_its_colour()
+    {
+        var trend = SteadyAfter(running: 6, expected: 5, HealthState.Failing);
+
+        var runs = TrendChart.Sparkline(trend, 2, GraphSymbols.Braille).Runs;
+
+        Assert.Equal([Tone.Failed, Tone.Running], runs.Select(run => run.Tone).Distinct());
+    }
+
     [Theory]
     [InlineData(3, 3, 5)]
     [InlineData(6, 2, 5)]
@@ -234,9 +244,10 @@ public sealed class TrendChartTests
     }
 
     /// <summary>Two seconds with some numbers, and then two with 2 of 2 services.</summary>
-    private static Trend SteadyAfter(int running, int expected)
+    private static Trend SteadyAfter(
+        int running, int expected, HealthState state = HealthState.Steady)
     {
-        var before = new FrameworkHealth(new("id"), "shop", HealthState.Steady)
+        var before = new FrameworkHealth(new("id"), "shop", state)
         {
             Running = running,
             Expected = expected,
@@ -244,8 +255,9 @@ public sealed class TrendChartTests
         };
         var trend = new Trend(before, firstSecond: 0);
         trend.Add(before, second: 0);
-        trend.Add(before with { Running = 2, Expected = 2 }, second: 2);
-        trend.Add(before with { Running = 2, Expected = 2 }, second: 3);
+        var steady = before with { State = HealthState.Steady, Running = 2, Expected = 2 };
+        trend.Add(steady, second: 2);
+        trend.Add(steady, second: 3);
         return trend;
     }
 

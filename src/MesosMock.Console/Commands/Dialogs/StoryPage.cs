@@ -8,7 +8,7 @@ internal sealed class StoryPage(StoryEntry first, ConsoleContext context) : Page
     private ToneText[] _lines = [];
     private (IReadOnlyList<StoryEntry>? Entries, int Width) _linesMadeFor;
 
-    public override string Title => "what followed (→ caused by the action, · came later)";
+    public override string Title => $"what followed {StoryText.Legend}";
 
     public override int Count => _lines.Length;
 
@@ -85,7 +85,7 @@ internal sealed class StoryKeys(ConsoleContext context, Func<StoryEntry?> findEn
         .. AnswerKeys.Create(() => context.IsReadOnly ? null : AnswerKeys.FindIn(Entry)),
         new(SchedulerKeys.Replay, ".", "replays the selected story", _ => Replay())
         {
-            PageLabel = "replay",
+            PageLabel = "reset and replay",
             Applies = () => Story is { NeedsMessageChange: false } && !context.IsReadOnly,
         },
         new(GlobalKeys.Export, "E", "exports the selected story as a test", _ => Leave(Export))

@@ -124,7 +124,8 @@ internal sealed class TrendChart
         trend.IsOfJobs && state == HealthState.Recovering ? Tone.Running : HealthLook.ToneOf(state);
 
     /// <summary>A sparkline has few levels and no scale, so anything below the top reads as a loss.
-    /// Any lack is at least a level deep, and only the colour shows a surplus.</summary>
+    /// Any lack is at least a level deep, and the colour shows a surplus that is a problem.
+    /// </summary>
     private static double ShareOfServices(TrendSample sample)
     {
         const double Level = 0.3;

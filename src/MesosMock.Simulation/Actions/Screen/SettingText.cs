@@ -18,6 +18,9 @@ internal static class SettingText
     private const string Launches = "launches";
     private const string Agents = "agents";
 
+    // Jobs are hit for as long as a short ratio lasts.
+    private const string ServicesOnce = ", services only once";
+
     private static readonly Dictionary<string, RatioWords> Ratios = new(StringComparer.Ordinal)
     {
         ["task_failed"] = new("fail", "failing", "fail", Jobs),
@@ -69,7 +72,7 @@ internal static class SettingText
         ["send_task_staging"] = "send TASK_STAGING",
         ["follow_capabilities"] = "LOST unless PARTITION_AWARE",
         ["resources_lost"] = "random resource shortage",
-        ["resources_interval"] = "shortage ratio applies every",
+        ["resources_interval"] = "time between shortages",
         ["delay_resources_return"] = "resources return after",
         ["competitors"] = "competing frameworks",
         ["competitor_cpus"] = "CPUs that each one wants",
@@ -116,9 +119,15 @@ internal static class SettingText
     {
         var words = Ratios[ratio.Name];
         var whole = words.Whole;
-        if (every is { } time)
+        var rest = words.Rest;
+        if (length <= every)
         {
-            whole = length <= time ? "tasks once" : $"tasks every {DurationText.Format(time)}";
+            whole = "tasks";
+            rest += ServicesOnce;
+        }
+        else if (every is { } time)
+        {
+            whole = $"tasks every {DurationText.Format(time)}";
         }
         else if (ratio.IsOfAgents && length <= agentInterval)
         {
@@ -130,15 +139,20 @@ internal static class SettingText
             whole += isMinute ? "/min" : $"/{DurationText.Format(agentInterval)}";
         }
 
-        return new($"{words.Doing} {Percent(share)}", $"of {whole}{words.Rest}");
+        return new($"{words.Doing} {Percent(share)}", $"of {whole}{rest}");
     }
 
     /// <summary>Such as <c>fail 30% of tasks</c>.</summary>
     public static string TitleOf(SettingChange change)
     {
-        // With "for", the one hit of a short ratio would read as an outage of that length.
+        // With "for" alone, the one hit of a short ratio would read as an outage of that length.
         var isShort = change.Keys.All(key => change.Length <= IntervalOf(key, change));
-        var lengthOfTitle = isShort ? " once" : DescribeLength(change);
+        var lengthOfTitle = (isShort, change.Keys.Any(key => key.EndsTasks)) switch
+        {
+            (true, true) => DescribeLength(change) + ServicesOnce,
+            (true, false) => " once",
+            _ => DescribeLength(change),
+        };
         if (!AreEndsOfTasks(change))
         {
             var titles = change.Keys.Select(key => TitleOf(key, change));

@@ -52,13 +52,13 @@ internal static class JobsText
     /// <summary>Such as <c>no new job for 5 min; before, one every 4 s</c>.</summary>
     public static string Of(PaceView pace) => pace.StoppedFor is { } time
         ? $"{OfStop(time)}; before, {OfPace(pace.Usual)}"
-        : OfPace(pace.Usual);
+        : OfPace(pace.Usual, one: "a new one");
 
     public static string OfStop(TimeSpan time) => $"no new job for {SpanText.Rough(time)}";
 
     /// <summary>Such as <c>one every 4 s</c>.</summary>
-    public static string OfPace(TimeSpan usual) => usual >= PaceMin
-        ? $"one every {SpanText.Rough(usual)}"
+    public static string OfPace(TimeSpan usual, string one = "one") => usual >= PaceMin
+        ? $"{one} every {SpanText.Rough(usual)}"
         : "over 10 a second";
 
     /// <summary>The line, and the names of a few lost or repeated jobs.</summary>

@@ -205,6 +205,9 @@ internal static class JudgementText
             ProblemKind.TooManyTasks => $"still {Of(problem)}{time}",
             ProblemKind.UpdateUnacknowledged => $"an update still not acknowledged{time}{which}",
             ProblemKind.CallFlood => $"{name} still makes {problem.Found:0} calls a second{time}",
+            ProblemKind.TaskStarting when problem.Expected - problem.Found > 1 =>
+                $"{problem.Found:N0} of {problem.Expected:N0} running{time}; "
+                    + $"the others have yet to start, such as {tasks} ({state})",
             ProblemKind.TaskStarting =>
                 $"{problem.Found:N0} of {problem.Expected:N0} running{time}; still {state}{which}",
             ProblemKind.TaskChanging => $"still {state}{time}{which}",
