@@ -64,6 +64,11 @@ internal sealed class PageWriter
             return $" ({url})";
         }
 
+        if (path == "docs/README.md")
+        {
+            return " (mesosmock help)";
+        }
+
         var topic = Topics.NameOf(path);
         if (path.EndsWith(".md", StringComparison.Ordinal) && Topics.Names.Contains(topic))
         {
@@ -75,7 +80,10 @@ internal sealed class PageWriter
             return " (mesosmock config init -)";
         }
 
-        return $" ({path.Replace("../", "", StringComparison.Ordinal)} in the source)";
+        // A link to a contributors' page stays within docs; every other one climbs to the root.
+        var file = path.Replace("../", "", StringComparison.Ordinal);
+        var folder = file.StartsWith("contributing/", StringComparison.Ordinal) ? "docs/" : "";
+        return $" ({folder}{file} in the source)";
     }
 
     private static string TextOfCell(TableCell cell) =>

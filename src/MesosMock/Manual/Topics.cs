@@ -2,7 +2,8 @@ using System.Text;
 
 namespace MesosMock.Manual;
 
-/// <summary>The pages of the manual, which are part of the program.</summary>
+/// <summary>The pages of the manual that are part of the program: all but those for
+/// contributors.</summary>
 internal static class Topics
 {
     private const string Folder = "manual/";

@@ -1,9 +1,10 @@
+using System.Text.RegularExpressions;
 using MesosMock.Manual;
 
 namespace MesosMock.Tests.CommandLine;
 
 /// <summary>Tests <c>mesosmock help</c> and <c>completion</c>.</summary>
-public sealed class HelpCommandTests
+public sealed partial class HelpCommandTests
 {
     [Fact]
     public async Task Help_for_the_word_maintenance_points_to_the_agents_maintenance_action()
@@ -14,14 +15,13 @@ public sealed class HelpCommandTests
     }
 
     [Fact]
-    public async Task Every_page_of_the_manual_is_listed_and_printed_as_plain_text()
+    public async Task Every_page_for_users_is_listed_and_printed_as_plain_text()
     {
-        var pages = Directory.GetFiles(
-            Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories);
+        var pages = PagesIn("docs").Except(PagesIn("docs/contributing")).ToArray();
         var list = await InvokeAsync("help");
 
         Assert.NotEmpty(pages);
-        foreach (var topic in pages.Select(Topics.NameOf).Concat(["changelog", "contributing"]))
+        foreach (var topic in pages.Append("changelog"))
         {
             var page = await InvokeAsync($"help {topic}");
 
@@ -32,25 +32,53 @@ public sealed class HelpCommandTests
     }
 
     [Fact]
+    public async Task The_pages_for_contributors_are_no_help_topics()
+    {
+        string[] pages = [.. PagesIn("docs/contributing"), "contributing"];
+
+        var list = await InvokeAsync("help");
+
+        Assert.Contains("architecture", pages);
+        Assert.All(pages, topic => Assert.Null(Topics.Read(topic)));
+        Assert.DoesNotContain("contributors", list.Output);
+    }
+
+    [Fact]
+    public void Each_file_that_a_help_page_names_in_the_source_is_there()
+    {
+        string[] files =
+        [
+            .. from topic in Topics.Names
+               from place in PlaceInSource().Matches(PageWriter.Write(Topics.Read(topic) ?? ""))
+               select place.Groups["file"].Value,
+        ];
+
+        Assert.Contains("docs/contributing/EXPORTS.md", files);
+        Assert.All(files, file => Assert.True(Path.Exists(Path.Combine(Checkout.Root, file))));
+    }
+
+    [Fact]
     public async Task The_help_command_groups_its_topics_like_the_contents_page_of_the_manual()
     {
         var list = await InvokeAsync("help");
 
         Assert.Matches(
-            "(?s)\nStart:\n  readme .*\n  tutorial .*\nGuides:.*\nReference:.*\n  changelog ",
+            "^.*\n\nFive pages for the console:\n"
+                + "  readme .*\n  tutorial .*\n  concepts .*\n  console .*\n  healthy .*\n"
+                + "\nTesting in CI:(?s).*\nAdvanced:.*\nReference:.*\n  changelog ",
             list.Output);
     }
 
     [Fact]
     public void Every_documented_help_topic_has_a_manual_page()
     {
-        const string Documented = "architecture changelog command-line concepts configuration "
+        const string Documented = "changelog command-line concepts configuration "
             + "console containers control faults fidelity grade install limits lint performance "
             + "production readme samples scenarios testing "
-            + "writing-a-fault actions bindings checks client-results clients control-api "
-            + "dotnet explore failures keys measuring real-task-reference real-tasks "
+            + "actions bindings checks client-results clients control-api "
+            + "dotnet explore failures keys real-task-reference real-tasks "
             + "scenario-files selectors stand-ins troubleshooting tutorial verdicts "
-            + "healthy jobs platforms releases tiers";
+            + "healthy jobs";
 
         Assert.All(Documented.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
     }
@@ -92,7 +120,7 @@ public sealed class HelpCommandTests
             $"""
             ## Faults
 
-            See [the *faults*](FAULTS.md#x) and `a|b`.
+            See [the *faults*](FAULTS.md#x), [all](docs/README.md) and `a|b`.
 
             ![The board, after `c`.](../pictures/board.svg)
 
@@ -113,7 +141,7 @@ public sealed class HelpCommandTests
             $"""
             Faults
             ------
-                See the faults (mesosmock help faults) and `a|b`.
+                See the faults (mesosmock help faults), all (mesosmock help) and `a|b`.
 
                 Picture: The board, after `c`.
 
@@ -154,4 +182,11 @@ public sealed class HelpCommandTests
 
     private static Task<CommandLineAnswer> InvokeAsync(string line) =>
         CommandLineHarness.InvokeAsync(line.Split(' '));
+
+    private static IEnumerable<string> PagesIn(string folder) => Directory
+        .GetFiles(Path.Combine(Checkout.Root, folder), "*.md", SearchOption.AllDirectories)
+        .Select(Topics.NameOf);
+
+    [GeneratedRegex(@"\((?<file>[^\s(]+)\s+in\s+the\s+source\)")]
+    private static partial Regex PlaceInSource();
 }
