@@ -26,7 +26,7 @@ public sealed class RunnerTests
     [InlineData("node/runners/mocha.test.mjs")]
     public void The_manual_shows_the_example_test_for_each_supported_test_runner(
         string file) => Assert.Contains(
-        Recipe.TextOf($"bindings/{file}"), Recipe.TextOf("docs/reference/BINDINGS.md"));
+        Recipe.TextOf($"bindings/{file}"), Recipe.TextOf("docs/guides/TESTING.md"));
 
     [FactAfterPacking]
     public async Task The_Python_binding_works_in_pytest_with_asyncio_with_workers_and_on_Ctrl_C()

@@ -1,7 +1,7 @@
 namespace MesosMock.SystemTests.Packages;
 
 /// <summary>An off-the-shelf OpenAPI generator makes a working control API client, as
-/// docs/reference/BINDINGS.md describes.</summary>
+/// docs/guides/TESTING.md describes.</summary>
 [Trait(Tier.Name, Tier.Packages)]
 public sealed class GeneratedClientTests
 {

@@ -24,7 +24,7 @@ internal sealed partial class ReaderFolder : IDisposable
     public static CodeBlock[] BlocksOf(string test, string language) =>
     [
         .. Pages.Blocks.Where(block =>
-            block.Page is "docs/guides/DOTNET.md" or "docs/reference/BINDINGS.md"
+            block.Page is "docs/guides/DOTNET.md" or "docs/guides/TESTING.md"
             && block.OtherTest == test && block.Language == language),
     ];
 

@@ -75,10 +75,10 @@ public sealed partial class HelpCommandTests
         const string Documented = "changelog command-line concepts configuration "
             + "console containers control faults fidelity grade install limits lint performance "
             + "production readme samples scenarios testing "
-            + "actions bindings checks client-results clients control-api "
-            + "dotnet explore failures keys real-task-reference real-tasks "
+            + "actions checks client-results clients control-api "
+            + "dotnet explore failures keys real-tasks "
             + "scenario-files selectors stand-ins troubleshooting tutorial verdicts "
-            + "healthy jobs";
+            + "healthy";
 
         Assert.All(Documented.Split(' '), topic => Assert.NotNull(Topics.Read(topic)));
     }

@@ -50,7 +50,7 @@ internal static partial class FaultPage
           makes it fire once. With `3` or `30%` it affects only that many targets.
         - A fault's own `for` defaults to that of its rule, unless the rule has `every`. If the rule
           would end before its `at` or `then`, a line is refused and a file gets a warning.
-        - The [seed](../SEEDS.md#seeds) decides when a rule fires; call order and other rules
+        - The [seed](../../CONCEPTS.md#seeds) decides when a rule fires; call order and other rules
           don't.
         - A changed rule also applies to open streams.
         - `fault heal` ends a fault. *Undo* in an entry says what then happens to its effects.
