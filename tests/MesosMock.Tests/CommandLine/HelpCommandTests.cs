@@ -57,6 +57,12 @@ public sealed partial class HelpCommandTests
         Assert.All(files, file => Assert.True(Path.Exists(Path.Combine(Checkout.Root, file))));
     }
 
+    /// <summary>The pages of faults and lint rules have all that the program prints of them.
+    /// </summary>
+    [Fact]
+    public void No_help_page_cites_an_issue_tracker() => Assert.Empty(
+        Topics.Names.SelectMany(topic => TrackerNumber().Matches(Topics.Read(topic) ?? "")));
+
     [Fact]
     public async Task The_help_command_groups_its_topics_like_the_contents_page_of_the_manual()
     {
@@ -189,4 +195,7 @@ public sealed partial class HelpCommandTests
 
     [GeneratedRegex(@"\((?<file>[^\s(]+)\s+in\s+the\s+source\)")]
     private static partial Regex PlaceInSource();
+
+    [GeneratedRegex(@"\w/[\w.-]+#\d+\b(?!-)|\bMESOS-\d+")]
+    private static partial Regex TrackerNumber();
 }

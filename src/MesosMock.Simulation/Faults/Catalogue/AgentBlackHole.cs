@@ -15,6 +15,7 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
 
     private readonly HashSet<Agent> _failing = [];
 
+    // Reported in apache/spark#17619.
     public override FaultDefinition Definition => new()
     {
         Id = "agent.black-hole",
@@ -26,7 +27,11 @@ internal sealed class AgentBlackHole : Fault, IActiveFault, ILaunchFault
             + "agent is always free and offered again.",
         Must = "Avoid the agent for a limited time.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["apache/spark#17619", "docs/task-state-reasons.md"],
+        Evidence =
+        [
+            "docs/task-state-reasons.md",
+            "Spark avoided an agent for ever after two failures",
+        ],
         Parameters = [AfterTime, State, For],
         Ignored = [.. IgnoredParameters.AfterHealing(For)],
     };

@@ -2,6 +2,7 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class AgentGoneByOperator : Fault, IActiveFault
 {
+    // Reported in d2iq-archive/dcos-commons#2884.
     public override FaultDefinition Definition => new()
     {
         Id = "agent.gone-by-operator",
@@ -13,7 +14,7 @@ internal sealed class AgentGoneByOperator : Fault, IActiveFault
             + "(TASK_LOST), its offers are rescinded, and FAILURE follows.",
         Must = "Replace the tasks at once, and forget the agent's reservations and volumes.",
         Heals = "The agent can never return.",
-        Evidence = ["d2iq-archive/dcos-commons#2884", "docs/operator-http-api.md"],
+        Evidence = ["docs/operator-http-api.md"],
     };
 
     public bool CanAct(in FaultSubject target) => target.Agent is { IsPresent: true };

@@ -21,6 +21,7 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
 
     private readonly HashSet<AgentId> _partitioned = [];
 
+    // Reported in d2iq-archive/marathon#5506 and DataBiosphere/toil#1553.
     public override FaultDefinition Definition => new()
     {
         Id = "agent.partition-return",
@@ -34,7 +35,6 @@ internal sealed class AgentPartitionReturn : AgentFault, IEventFault
         Must = "Track the tasks as unreachable, and replace them by your policy. When they return, "
             + "keep one copy and kill the other.",
         Heals = "Partitioned agents return at once.",
-        Evidence = ["d2iq-archive/marathon#5506", "DataBiosphere/toil#1553"],
         Parameters = [Detect, ReturnAfter, KillNonAware, FailureEvent],
         Ignored =
         [

@@ -8,6 +8,7 @@ internal sealed class AgentRestart : AgentFault
     private static readonly TypedParameter<bool> ExecutorsSurvive = Parameter.Flag(
         "executors_survive", byDefault: true, "Whether the executors and their tasks survive.");
 
+    // Reported in mesos/storm#106.
     public override FaultDefinition Definition => new()
     {
         Id = "agent.restart",
@@ -19,7 +20,7 @@ internal sealed class AgentRestart : AgentFault
             + "get TASK_LOST at once. The others get no update, unless the executors die too.",
         Must = "Set checkpoint. Do not conclude from a RESCIND that the agent is lost.",
         Heals = "Agents that are still down return at once.",
-        Evidence = ["mesos/storm#106", "docs/agent-recovery.md"],
+        Evidence = ["docs/agent-recovery.md"],
         Parameters = [Down, ExecutorsSurvive],
         Ignored = [.. IgnoredParameters.AfterHealing(Down)],
     };

@@ -5,6 +5,7 @@ internal sealed class AgentReturnNewId : AgentFault
     private static readonly TypedParameter<DurationDistribution> ReturnAfter = Parameter.Duration(
         "return_after", "30s", "Time until the host registers again.");
 
+    // Reported in mesos/chronos#824 and HubSpot/Singularity#637.
     public override FaultDefinition Definition => new()
     {
         Id = "agent.return-new-id",
@@ -17,7 +18,7 @@ internal sealed class AgentReturnNewId : AgentFault
         Must = "Identify agents by id, not by host. When the old agent is lost, release its "
             + "placements and keep the new agent's tasks.",
         Heals = "Agents that are still down return at once, with their old id.",
-        Evidence = ["mesos/chronos#824", "HubSpot/Singularity#637"],
+        Evidence = ["Chronos started jobs twice"],
         Parameters = [ReturnAfter],
         Ignored = [.. IgnoredParameters.AfterHealing(ReturnAfter)],
     };

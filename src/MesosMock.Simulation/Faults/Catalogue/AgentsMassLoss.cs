@@ -13,6 +13,7 @@ internal sealed class AgentsMassLoss : AgentFault
 
     private Instant _lastLossAt;
 
+    // Reported in d2iq-archive/marathon#3080.
     public override FaultDefinition Definition => new()
     {
         Id = "agents.mass-loss",
@@ -25,7 +26,7 @@ internal sealed class AgentsMassLoss : AgentFault
         Must = "Limit the rate of replacements, keep your placement constraints, and handle the "
             + "tasks that return.",
         Heals = "All agents return at once.",
-        Evidence = ["src/tests/partition_tests.cpp", "d2iq-archive/marathon#3080"],
+        Evidence = ["src/tests/partition_tests.cpp"],
         Parameters = [LostShare, LossInterval, Return],
         CountsTargetsBy = LostShare,
         Ignored = [.. IgnoredParameters.AfterHealing(Return, LossInterval)],

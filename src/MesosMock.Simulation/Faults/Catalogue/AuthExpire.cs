@@ -8,6 +8,7 @@ internal sealed class AuthExpire : MasterFault
     private static readonly TypedParameter<string> Secret = Parameter.Text(
         "secret", "", "The new valid secret; none if empty. The journal shows it.");
 
+    // Reported in d2iq-archive/marathon#3806.
     public override FaultDefinition Definition => new()
     {
         Id = "auth.expire",
@@ -21,7 +22,7 @@ internal sealed class AuthExpire : MasterFault
         Must = "Alert your operator, reload the credentials, and retry with backoff. A call that "
             + "got a 401 was not carried out.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#3806"],
+        Evidence = ["src/master/http.cpp"],
         Parameters = [DurationParameter, Principal, Secret],
         Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
         FindMissingRequirement = options => options.HostFlags.Any(IsAuthentication)

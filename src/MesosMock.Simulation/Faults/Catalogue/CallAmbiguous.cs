@@ -8,6 +8,7 @@ internal sealed class CallAmbiguous : CallFault
     private static readonly TypedParameter<ReplyKind> Reply = Parameter.Choice(
         "reply", ReplyKind.Rst, "A connection reset, a 500, or no answer.");
 
+    // Reported in Yelp/task_processing#69.
     public override FaultDefinition Definition => new()
     {
         Id = "call.ambiguous",
@@ -19,7 +20,7 @@ internal sealed class CallAmbiguous : CallFault
             + "framework cannot tell whether the call was carried out.",
         Must = "Reconcile before you launch again.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["Yelp/task_processing#69", "docs/reconciliation.md"],
+        Evidence = ["docs/reconciliation.md"],
         Parameters = [Calls, Applied, Reply],
     };
 

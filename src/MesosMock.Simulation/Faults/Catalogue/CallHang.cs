@@ -8,6 +8,7 @@ internal sealed class CallHang : CallFault, ISubscribeFault
     private static readonly TypedParameter<bool> Applied = Parameter.Flag(
         "applied", byDefault: false, "Whether the call is still carried out; SUBSCRIBE never is.");
 
+    // Reported in Yelp/task_processing#69.
     public override FaultDefinition Definition => new()
     {
         Id = "call.hang",
@@ -18,7 +19,7 @@ internal sealed class CallHang : CallFault, ISubscribeFault
         Does = "The master reads a call and never answers it. Much later the connection is reset.",
         Must = "Time out calls, then reconcile the affected tasks.",
         Heals = "Calls that already hang keep hanging.",
-        Evidence = ["Yelp/task_processing#69", "docs/scheduler-http-api.md"],
+        Evidence = ["docs/scheduler-http-api.md"],
         Parameters = [Calls, For, Applied],
     };
 

@@ -13,6 +13,7 @@ internal sealed class CallStale : CallFault
 
     private readonly AbandonedStreams _streams = new();
 
+    // Reported in d2iq-archive/marathon#4266.
     public override FaultDefinition Definition => new()
     {
         Id = "call.stale",
@@ -26,7 +27,7 @@ internal sealed class CallStale : CallFault
             + "the leader. Later calls get 403.",
         Must = "Subscribe again with the same id, and reconcile. The call was not carried out.",
         Heals = "The stream is closed.",
-        Evidence = ["src/master/http.cpp", "d2iq-archive/marathon#4266"],
+        Evidence = ["src/master/http.cpp"],
         Parameters = [Calls, Kind, CloseAfter],
         Ignored = [.. IgnoredParameters.AfterHealing(CloseAfter)],
     };

@@ -18,6 +18,7 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
     private static readonly TypedParameter<BodyKind> Body = Parameter.Choice(
         "body", BodyKind.Html, "The format of the response body.");
 
+    // Reported in Dataman-Cloud/swan#338 and Shopify/toxiproxy#50.
     public override FaultDefinition Definition => new()
     {
         Id = "call.status-noise",
@@ -29,7 +30,6 @@ internal sealed class CallStatusNoise : CallFault, ISubscribeFault
             + "header and an HTML page.",
         Must = "Retry with backoff, respect Retry-After, and do not parse the page.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["Dataman-Cloud/swan#338", "Shopify/toxiproxy#50"],
         Parameters = [Calls, Status, RetryAfter, Body],
     };
 

@@ -10,6 +10,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
 
     private readonly AbandonedStreams _streams = new();
 
+    // Reported in d2iq-archive/marathon#4266.
     public override FaultDefinition Definition => new()
     {
         Id = "conn.one-way",
@@ -21,7 +22,7 @@ internal sealed class ConnOneWay : Fault, IActiveFault
             + "the stream stays open and silent. Calls get 403 'Framework is not subscribed'.",
         Must = "Subscribe again at once after that 403; it is not fatal.",
         Heals = "The stream is closed.",
-        Evidence = ["d2iq-archive/marathon#4266", "src/tests/partition_tests.cpp"],
+        Evidence = ["src/tests/partition_tests.cpp"],
         Parameters = [For, StartTimer],
         Ignored = [.. IgnoredParameters.AfterHealing(For)],
     };

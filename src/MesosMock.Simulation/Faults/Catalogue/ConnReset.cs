@@ -15,6 +15,7 @@ internal sealed class ConnReset : Fault, IActiveFault
     private static readonly TypedParameter<DurationDistribution> FlapEvery = Parameter.Duration(
         "flap_every", "5s", "Time from one break to the next.");
 
+    // Reported in mesos/mesos-go#239.
     public override FaultDefinition Definition => new()
     {
         Id = "conn.reset",
@@ -27,7 +28,7 @@ internal sealed class ConnReset : Fault, IActiveFault
         Must = "Subscribe again with backoff, and use the new stream id. Meanwhile, queue calls or "
             + "let them fail.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mesos/mesos-go#239", "docs/scheduler-http-api.md, Disconnections"],
+        Evidence = ["docs/scheduler-http-api.md, Disconnections"],
         Parameters = [How, Flap, FlapEvery],
         Ignored =
         [

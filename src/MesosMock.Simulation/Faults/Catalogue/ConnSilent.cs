@@ -18,6 +18,7 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
 
     private readonly HashSet<string> _silent = [];
 
+    // Reported in douban/pymesos#93.
     public override FaultDefinition Definition => new()
     {
         Id = "conn.silent",
@@ -30,7 +31,7 @@ internal sealed class ConnSilent : Fault, IActiveFault, ICallFault
         Must = "After five missed heartbeats, subscribe again with the same id on a new "
             + "connection.",
         Heals = "Buffered events arrive at once.",
-        Evidence = ["douban/pymesos#93", "docs/scheduler-http-api.md, Network partitions"],
+        Evidence = ["docs/scheduler-http-api.md, Network partitions"],
         Parameters = [For, Direction, Heartbeats, Events],
         Ignored =
         [

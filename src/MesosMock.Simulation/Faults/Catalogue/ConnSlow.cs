@@ -24,6 +24,7 @@ internal sealed class ConnSlow : Fault, IStreamFault
     private static readonly TypedParameter<DurationDistribution> HeartbeatLate = Parameter.Duration(
         "heartbeat_late", "0s", "Extra delay of heartbeats, in real time.");
 
+    // Reported in d2iq-archive/marathon#4512.
     public override FaultDefinition Definition => new()
     {
         Id = "conn.slow",
@@ -35,7 +36,7 @@ internal sealed class ConnSlow : Fault, IStreamFault
         Must = "Keep the connection until five heartbeats are missed, and do not block on a "
             + "half-read record.",
         Heals = "Delayed bytes arrive at once, also on open streams.",
-        Evidence = ["d2iq-archive/marathon#4512", "docs/scheduler-http-api.md"],
+        Evidence = ["docs/scheduler-http-api.md"],
         Parameters = [Latency, Jitter, Rate, Dribble, DribbleGap, HeartbeatLate],
         Ignored = [IgnoredParameters.With(Dribble, bytes => bytes == 0, DribbleGap)],
     };

@@ -16,6 +16,7 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
 
     private string? _closingStreamId;
 
+    // Reported in mesos/chronos#520 and d2iq-archive/marathon#793.
     public override FaultDefinition Definition => new()
     {
         Id = "framework.amnesia-probe",
@@ -27,7 +28,6 @@ internal sealed class FrameworkAmnesiaProbe : Fault, IEventFault
             + "after SUBSCRIBED. The next SUBSCRIBE shows whether the framework has stored its id.",
         Must = "Store the id before you launch anything, and subscribe again with it.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mesos/chronos#520", "d2iq-archive/marathon#793"],
         Parameters = [Cut, Bytes],
         Ignored = [IgnoredParameters.With(Cut, cut => cut != CutKind.AfterBytes, Bytes)],
     };

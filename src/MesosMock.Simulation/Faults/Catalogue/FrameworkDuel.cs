@@ -11,6 +11,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
     private readonly List<string> _rivals = [];
     private int _rivalCount;
 
+    // Reported in mesos/kafka#82.
     public override FaultDefinition Definition => new()
     {
         Id = "framework.duel",
@@ -24,7 +25,7 @@ internal sealed class FrameworkDuel : Fault, IActiveFault
         Must = "Step down when another scheduler takes over; do not fight for the id. The winner "
             + "reconciles.",
         Heals = "The second scheduler leaves at once.",
-        Evidence = ["mesos/kafka#82", "src/tests/fault_tolerance_tests.cpp"],
+        Evidence = ["src/tests/fault_tolerance_tests.cpp"],
         Parameters = [StealFor, FlipEvery],
         Ignored = [.. IgnoredParameters.AfterHealing(StealFor, FlipEvery)],
     };

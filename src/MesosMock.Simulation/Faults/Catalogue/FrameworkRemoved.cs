@@ -2,6 +2,7 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class FrameworkRemoved : Fault, IActiveFault
 {
+    // Reported in d2iq-archive/marathon#1316 and mesos/chronos#344.
     public override FaultDefinition Definition => new()
     {
         Id = "framework.removed",
@@ -14,7 +15,6 @@ internal sealed class FrameworkRemoved : Fault, IActiveFault
             + "been removed'.",
         Must = "Stop retrying with that id. Alert your operator, or subscribe without an id.",
         Heals = "The framework stays removed.",
-        Evidence = ["d2iq-archive/marathon#1316", "mesos/chronos#344"],
     };
 
     public bool CanAct(in FaultSubject target) => true;

@@ -18,6 +18,7 @@ internal sealed class KillLost : UpdateFault, IKillFault
     // The tasks that this fault has hit, and the number of KILLs of each.
     private readonly ConditionalWeakTable<ClusterTask, StrongBox<int>> _lostKills = [];
 
+    // Reported in d2iq-archive/marathon#623 and Yelp/task_processing#128.
     public override FaultDefinition Definition => new()
     {
         Id = "kill.lost",
@@ -30,7 +31,6 @@ internal sealed class KillLost : UpdateFault, IKillFault
         Must = "Remember pending kills, retry with backoff, and reconcile. Track the task until "
             + "you see a terminal state.",
         Heals = "The next KILL works, and the agent resends lost updates.",
-        Evidence = ["d2iq-archive/marathon#623", "Yelp/task_processing#128"],
         Parameters = [DropFirst, Then, Answer],
         Ignored =
         [

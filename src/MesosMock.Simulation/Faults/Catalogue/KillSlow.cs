@@ -14,6 +14,7 @@ internal sealed class KillSlow : Fault, IKillFault
     private static readonly TypedParameter<EndKind> End = Parameter.Choice(
         "end", EndKind.Killed, "The terminal state.");
 
+    // Reported in d2iq-archive/marathon#2104.
     public override FaultDefinition Definition => new()
     {
         Id = "kill.slow",
@@ -25,7 +26,7 @@ internal sealed class KillSlow : Fault, IKillFault
             + "TASK_FINISHED or TASK_FAILED.",
         Must = "Wait for a terminal state, and treat any terminal state as a successful kill.",
         Heals = "Kills in progress stay slow.",
-        Evidence = ["d2iq-archive/marathon#2104", "docs/high-availability-framework-guide.md"],
+        Evidence = ["docs/high-availability-framework-guide.md"],
         Parameters = [KillingFor, IgnoreGrace, End],
     };
 

@@ -12,6 +12,7 @@ internal sealed class KillUnknown : Fault, IKillFault
         AgentKind.Unreachable,
         "The agent state that decides the answer; recovered and disconnected give none.");
 
+    // Reported in d2iq-archive/marathon#4039.
     public override FaultDefinition Definition => new()
     {
         Id = "kill.unknown",
@@ -25,7 +26,11 @@ internal sealed class KillUnknown : Fault, IKillFault
         Must = "Treat such an answer as the end of the kill and stop retrying, even if the state "
             + "did not change.",
         Heals = "Forgotten tasks stay forgotten.",
-        Evidence = ["d2iq-archive/marathon#4039", "src/master/master.cpp, Master::kill"],
+        Evidence =
+        [
+            "src/master/master.cpp, Master::kill",
+            "Marathon looped, since it took a second TASK_LOST for no change",
+        ],
         Parameters = [ForgetTask, AgentState],
     };
 

@@ -13,6 +13,7 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
     private readonly HashSet<(FrameworkId, TaskId)> _used = [];
     private readonly Queue<(FrameworkId, TaskId)> _oldestFirst = new();
 
+    // Reported in mesos/storm#106 and mesos/chronos#722.
     public override FaultDefinition Definition => new()
     {
         Id = "launch.duplicate-id",
@@ -25,7 +26,6 @@ internal sealed class LaunchDuplicateId : Fault, ILaunchFault
             + "when a recovering agent finds both tasks.",
         Must = "Use a new task id for each launch.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mesos/storm#106", "mesos/chronos#722"],
         Parameters = [OnDuplicate],
     };
 

@@ -19,6 +19,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
     // The tasks whose launch was lost, held weakly so that they can be garbage collected.
     private readonly ConditionalWeakTable<ClusterTask, object> _lost = [];
 
+    // Reported in HubSpot/Singularity#2066.
     public override FaultDefinition Definition => new()
     {
         Id = "launch.lost",
@@ -33,7 +34,7 @@ internal sealed class LaunchLost : Fault, ILaunchFault, ICallFault
         Must = "Time out the wait for the first update. Then reconcile, and launch again with a "
             + "new task id.",
         Heals = "Lost tasks stay lost.",
-        Evidence = ["docs/reconciliation.md", "HubSpot/Singularity#2066"],
+        Evidence = ["docs/reconciliation.md"],
         Parameters = [KnownToMaster, Reveal],
         Ignored = [IgnoredParameters.With(KnownToMaster, isKnown => !isKnown, Reveal)],
         AffectsReplacements = true,

@@ -12,6 +12,7 @@ internal sealed class MasterBadRedirect : MasterFault
         max: 308,
         "HTTP status; after 302, many clients send a GET.");
 
+    // Reported in prometheus-junkyard/mesos_exporter#12 and opentable/nagios-mesos#3.
     public override FaultDefinition Definition => new()
     {
         Id = "master.bad-redirect",
@@ -24,7 +25,6 @@ internal sealed class MasterBadRedirect : MasterFault
             + "followers and of /redirect. Open streams stay open.",
         Must = "Follow only a few redirects in a row, then pause and try another master.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["prometheus-junkyard/mesos_exporter#12", "opentable/nagios-mesos#3"],
         Parameters = [DurationParameter, Location, Status],
         Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
     };

@@ -34,6 +34,7 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
     private readonly List<Action> _pendingRestarts = [];
     private int _lastStartedTerm;
 
+    // Reported in MESOS-4659.
     public override FaultDefinition Definition => new()
     {
         Id = Id,
@@ -45,17 +46,13 @@ internal sealed class MasterFailover : Fault, IActiveFault, ISubscribeFault
             + "new master at the same address. It answers 503 until it has read its registry, and "
             + "knows no earlier offers, filters or suppressed roles. It learns of tasks as their "
             + "agents reregister, and until then does not answer the reconciliation of unknown "
-            + "tasks.",
+            + "tasks. It does not remove a framework that never subscribes again.",
         Must = "Subscribe again with your id and with backoff, drop all offers, and suppress "
             + "again. Reconcile until every task has an answer: a task without an answer is not "
             + "lost.",
         Heals = "The new master answers at once, all agents reregister, and the old leader becomes "
             + "a follower.",
-        Evidence =
-        [
-            "docs/high-availability-framework-guide.md", "docs/reconciliation.md",
-            "mesos/mesos MESOS-4659",
-        ],
+        Evidence = ["docs/high-availability-framework-guide.md", "docs/reconciliation.md"],
         Parameters = [Gap, AgentsBack, How, Election, Followers, Down, To],
         Ignored =
         [

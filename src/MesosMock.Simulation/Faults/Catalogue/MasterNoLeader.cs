@@ -2,6 +2,7 @@ namespace MesosMock.Simulation.Faults;
 
 internal sealed class MasterNoLeader : MasterFault
 {
+    // Reported in mesos/mesos-go#277.
     public override FaultDefinition Definition => new()
     {
         Id = "master.no-leader",
@@ -13,7 +14,7 @@ internal sealed class MasterNoLeader : MasterFault
             + "stay open, and the same master leads afterwards.",
         Must = "Retry with backoff, at all masters. A call that got a 503 was not carried out.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["src/master/http.cpp", "mesos/mesos-go#277"],
+        Evidence = ["src/master/http.cpp"],
         Parameters = [DurationParameter],
         Ignored = [.. IgnoredParameters.AfterHealing(DurationParameter)],
     };

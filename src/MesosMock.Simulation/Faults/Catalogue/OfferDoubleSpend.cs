@@ -7,6 +7,7 @@ internal sealed class OfferDoubleSpend : Fault, ICallFault
     private static readonly TypedParameter<DurationDistribution> HoldReply = Parameter.Duration(
         "hold_reply", "2s", "Real time until the ACCEPT is answered.");
 
+    // Reported in axsh/openvdc#111 and mesos/storm#5.
     public override FaultDefinition Definition => new()
     {
         Id = "offer.double-spend",
@@ -19,7 +20,6 @@ internal sealed class OfferDoubleSpend : Fault, ICallFault
         Must = "Remove an offer from your list when you send the ACCEPT, not when the answer "
             + "comes.",
         Heals = "Answers that are already delayed stay delayed.",
-        Evidence = ["axsh/openvdc#111", "mesos/storm#5"],
         Parameters = [HoldReply],
     };
 

@@ -7,6 +7,7 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
 
     private readonly HashSet<Framework> _withheld = [];
 
+    // Reported in d2iq-archive/marathon#1935 and jenkinsci/mesos-plugin#161.
     public override FaultDefinition Definition => new()
     {
         Id = "offer.drought",
@@ -18,7 +19,6 @@ internal sealed class OfferDrought : Fault, IActiveFault, IOfferFault
             + "resources are offered at once.",
         Must = "Do not revive in a tight loop, and cope with many offers at once.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["d2iq-archive/marathon#1935", "jenkinsci/mesos-plugin#161"],
         Parameters = [For],
         Ignored = [.. IgnoredParameters.AfterHealing(For)],
     };

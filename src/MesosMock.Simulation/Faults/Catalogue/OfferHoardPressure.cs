@@ -20,6 +20,7 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
 
     private readonly OfferLifetimes _lifetimes = new();
 
+    // Reported in jenkinsci/mesos-plugin#183 and d2iq-archive/marathon#1931.
     public override FaultDefinition Definition => new()
     {
         Id = "offer.hoard-pressure",
@@ -32,7 +33,6 @@ internal sealed class OfferHoardPressure : Fault, IOfferFault
         Must = "Decline unneeded offers at once with a long filter, or suppress when idle. Never "
             + "hold unused offers.",
         Heals = "The competitor leaves with its tasks, and all agents are offered again.",
-        Evidence = ["jenkinsci/mesos-plugin#183", "d2iq-archive/marathon#1931"],
         Parameters = [Competes, Scarcity, OfferTimeout],
         Ignored = [.. IgnoredParameters.AfterHealing(OfferTimeout)],
         NeedsFiniteCapacity = "its competitor",

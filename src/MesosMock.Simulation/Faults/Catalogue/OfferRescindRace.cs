@@ -12,6 +12,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
 
     private readonly OfferLifetimes _lifetimes = new();
 
+    // Reported in HubSpot/Singularity#1008 and d2iq-archive/dcos-commons#864.
     public override FaultDefinition Definition => new()
     {
         Id = "offer.rescind-race",
@@ -24,7 +25,7 @@ internal sealed class OfferRescindRace : Fault, IOfferFault, ICallFault
         Must = "Forget a rescinded offer at once. Launch again with a new task id, and do not "
             + "count a task failure.",
         Heals = "Pending rescinds are cancelled.",
-        Evidence = ["HubSpot/Singularity#1008", "d2iq-archive/dcos-commons#864"],
+        Evidence = ["a scheduler of dcos-commons exited at a RESCIND"],
         Parameters = [RescindAfter, Race],
         Ignored =
         [

@@ -7,6 +7,7 @@ internal sealed class OfferReviveLost : Fault, ICallFault
     private static readonly TypedParameter<DropKind> Drop = Parameter.Choice(
         "drop", DropKind.Revive, "The call that is lost.");
 
+    // Reported in d2iq-archive/marathon#1935 and dcos/metronome#343.
     public override FaultDefinition Definition => new()
     {
         Id = "offer.revive-lost",
@@ -17,7 +18,6 @@ internal sealed class OfferReviveLost : Fault, ICallFault
         Does = "A REVIVE or SUPPRESS gets its 202, but has no effect.",
         Must = "While you have work, revive again after a bounded wait, never in a tight loop.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["d2iq-archive/marathon#1935", "dcos/metronome#343"],
         Parameters = [Drop],
     };
 

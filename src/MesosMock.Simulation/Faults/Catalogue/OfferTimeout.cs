@@ -10,6 +10,7 @@ internal sealed class OfferTimeout : Fault, IOfferFault
 
     private readonly OfferLifetimes _lifetimes = new();
 
+    // Reported in HubSpot/Singularity#1622 and jenkinsci/mesos-plugin#183.
     public override FaultDefinition Definition => new()
     {
         Id = "offer.timeout",
@@ -21,7 +22,6 @@ internal sealed class OfferTimeout : Fault, IOfferFault
             + "--offer_timeout.",
         Must = "Answer offers promptly, and treat a RESCIND as normal.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["HubSpot/Singularity#1622", "jenkinsci/mesos-plugin#183"],
         Parameters = [Timeout, Jitter],
         Ignored = [.. IgnoredParameters.AfterHealing(Timeout)],
     };

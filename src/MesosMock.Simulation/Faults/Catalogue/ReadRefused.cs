@@ -15,6 +15,7 @@ internal sealed class ReadRefused : ReadFault
     private static readonly TypedParameter<IReadOnlyList<int>> Status = Parameter.Integers(
         "status", "503", StatusMin, StatusMax, "HTTP statuses; each refusal picks one at random.");
 
+    // Reported in mesos/mesos_exporter#24.
     public override FaultDefinition Definition => new()
     {
         Id = "read.refused",
@@ -25,7 +26,7 @@ internal sealed class ReadRefused : ReadFault
         Does = "A read gets 503 \"No leader elected\", or another error status.",
         Must = "Keep the last known state, and retry after a pause.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["src/master/http.cpp", "mesos/mesos_exporter#24"],
+        Evidence = ["src/master/http.cpp"],
         Parameters = [Endpoints, Status, Agents],
     };
 

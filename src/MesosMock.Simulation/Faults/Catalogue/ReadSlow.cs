@@ -5,6 +5,7 @@ internal sealed class ReadSlow : ReadFault
     private static readonly TypedParameter<DurationDistribution?> Delay = Parameter.DurationOrNever(
         "delay", "10s", "Real time until the response begins.");
 
+    // Reported in d2iq-archive/mesos-dns#341 and Capgemini/mesos-ui#43.
     public override FaultDefinition Definition => new()
     {
         Id = "read.slow",
@@ -17,7 +18,6 @@ internal sealed class ReadSlow : ReadFault
             + "calls.",
         Must = "Time out, continue with the last known state, and poll less often.",
         Heals = "Requests that already wait keep waiting.",
-        Evidence = ["d2iq-archive/mesos-dns#341", "Capgemini/mesos-ui#43"],
         Parameters = [Endpoints, Delay, Agents],
     };
 

@@ -10,6 +10,7 @@ internal sealed class ReadStale : ReadFault
 
     private ReplyContent.Older? _snapshot;
 
+    // Reported in dcos/dcos#1768 and d2iq-archive/marathon#5792.
     public override FaultDefinition Definition => new()
     {
         Id = "read.stale",
@@ -21,7 +22,6 @@ internal sealed class ReadStale : ReadFault
             + "periodically, as from a cache in front of the master.",
         Must = "Do not treat a task or an agent as lost or new because of a single response.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["dcos/dcos#1768", "d2iq-archive/marathon#5792"],
         Parameters = [ClusterEndpoints, RefreshInterval],
         Ignored = [.. IgnoredParameters.AfterHealing(RefreshInterval)],
     };

@@ -17,6 +17,7 @@ internal sealed class ReconInterrupted : Fault, ICallFault
 
     private readonly Dictionary<FrameworkId, int> _interruptions = [];
 
+    // Reported in mesosphere-backup/hdfs-deprecated#200 and d2iq-archive/marathon#288.
     public override FaultDefinition Definition => new()
     {
         Id = "recon.interrupted",
@@ -28,7 +29,7 @@ internal sealed class ReconInterrupted : Fault, ICallFault
         Must = "Abandon that reconciliation, and start a single new one after you have subscribed "
             + "again.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mesosphere-backup/hdfs-deprecated#200", "d2iq-archive/marathon#288"],
+        Evidence = ["Marathon started one more timer with each failover"],
         Parameters = [AfterFraction, Times],
     };
 

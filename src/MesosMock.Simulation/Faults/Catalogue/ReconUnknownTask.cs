@@ -18,6 +18,7 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
 
     private int _firings;
 
+    // Reported in mesos/chronos#569 and d2iq-archive/dcos-commons#2034.
     public override FaultDefinition Definition => new()
     {
         Id = "recon.unknown-task",
@@ -30,7 +31,7 @@ internal sealed class ReconUnknownTask : Fault, ICallFault
         Must = "Kill or adopt unknown tasks, and never crash. Beware of killing all tasks after "
             + "you have lost your own state.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mesos/chronos#569", "d2iq-archive/dcos-commons#2034"],
+        Evidence = ["a foreign task id killed the scheduler thread of Chronos"],
         Parameters = [Ghosts, State, ForeignIds],
     };
 

@@ -12,6 +12,7 @@ internal sealed class SubscribeMute : Fault, IStreamFault
 
     private readonly Dictionary<string, Call> _muted = [];
 
+    // Reported in HubSpot/Singularity#208 and apache/flink#6464.
     public override FaultDefinition Definition => new()
     {
         Id = "subscribe.mute",
@@ -23,7 +24,6 @@ internal sealed class SubscribeMute : Fault, IStreamFault
             + "the master does not know the subscription.",
         Must = "Time out the subscription, and tolerate a HEARTBEAT before SUBSCRIBED.",
         Heals = "Waiting subscriptions complete at once.",
-        Evidence = ["HubSpot/Singularity#208", "apache/flink#6464"],
         Parameters = [SubscribedAfter, FirstEvent],
         Ignored = [.. IgnoredParameters.AfterHealing(SubscribedAfter)],
     };

@@ -10,6 +10,7 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
     private static readonly TypedParameter<DurationDistribution?> Until = Parameter.DurationOrNever(
         "until", "never", "Time after which new tasks no longer fail.");
 
+    // Reported in d2iq-archive/marathon#1504 and d2iq-archive/dcos-commons#1666.
     public override FaultDefinition Definition => new()
     {
         Id = "task.crash-loop",
@@ -20,7 +21,6 @@ internal sealed class TaskCrashLoop : Fault, ITaskStageFault
         Does = "A running or starting task fails after a few seconds, and so do its successors.",
         Must = "Launch again with backoff, even if the task ran for a few seconds.",
         Heals = "Running tasks keep running.",
-        Evidence = ["d2iq-archive/marathon#1504", "d2iq-archive/dcos-commons#1666"],
         Parameters = [AfterTime, Until],
         Ignored = [.. IgnoredParameters.AfterHealing(AfterTime, Until)],
         AffectsReplacements = true,

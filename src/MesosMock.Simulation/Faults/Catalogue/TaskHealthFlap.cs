@@ -5,6 +5,7 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
     private static readonly TypedParameter<DurationDistribution> Period = Parameter.Duration(
         "period", "10s", "Time from one change to the next.");
 
+    // Reported in d2iq-archive/marathon#3942 and d2iq-archive/marathon#2104.
     public override FaultDefinition Definition => new()
     {
         Id = "task.health-flap",
@@ -19,7 +20,6 @@ internal sealed class TaskHealthFlap : Fault, ITaskStageFault
         Must = "Do not kill at the first unhealthy update, and do not count a healthy update as a "
             + "new task.",
         Heals = "Unhealthy tasks become healthy at their next change, and stay so.",
-        Evidence = ["d2iq-archive/marathon#3942", "d2iq-archive/marathon#2104"],
         Parameters = [Period],
         Ignored = [.. IgnoredParameters.AfterHealing(Period)],
         AffectsReplacements = true,

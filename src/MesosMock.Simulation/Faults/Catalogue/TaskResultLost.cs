@@ -5,6 +5,7 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
     private static readonly TypedParameter<DurationDistribution> Down = Parameter.Duration(
         "down", "5s", "Time until the agent is back; below 1s, the result is not lost.");
 
+    // Reported in MESOS-4111.
     public override FaultDefinition Definition => new()
     {
         Id = "task.result-lost",
@@ -18,7 +19,7 @@ internal sealed class TaskResultLost : Fault, ITaskStageFault
             + "http_command_executor, the agent must be down for a minute.",
         Must = "Make tasks safe to run twice, or look for a task's result before you run it again.",
         Heals = "An agent that is down returns as scheduled.",
-        Evidence = ["src/launcher/executor.cpp", "MESOS-4111"],
+        Evidence = ["src/launcher/executor.cpp"],
         Parameters = [Down],
     };
 

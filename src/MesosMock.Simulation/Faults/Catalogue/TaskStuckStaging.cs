@@ -16,6 +16,7 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
     private readonly SelfPruningSet<ClusterTask> _stuck =
         new(task => task.Stage == TaskStage.Ended);
 
+    // Reported in d2iq-archive/marathon#1594 and d2iq-archive/marathon#2349.
     public override FaultDefinition Definition => new()
     {
         Id = "task.stuck-staging",
@@ -28,7 +29,6 @@ internal sealed class TaskStuckStaging : Fault, ITaskStageFault
             + "its successors.",
         Must = "Have a configurable start timeout that is long enough for a slow start.",
         Heals = "Stuck tasks continue at once.",
-        Evidence = ["d2iq-archive/marathon#1594", "d2iq-archive/marathon#2349"],
         Parameters = [State, For, Then],
         Ignored =
         [

@@ -15,6 +15,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
     private static readonly TypedParameter<bool> NewUuid = Parameter.Flag(
         "new_uuid", byDefault: true, "If false, the late update has the uuid of the terminal one.");
 
+    // Reported in d2iq-archive/marathon#3924.
     public override FaultDefinition Definition => new()
     {
         Id = "update.after-terminal",
@@ -27,7 +28,7 @@ internal sealed class UpdateAfterTerminal : UpdateFault
         Must = "Acknowledge the update. Ignore it or treat the task as unknown, but never count "
             + "the task twice.",
         Heals = "Pending late updates are cancelled.",
-        Evidence = ["d2iq-archive/marathon#3924", "src/tests/partition_tests.cpp"],
+        Evidence = ["src/tests/partition_tests.cpp"],
         Parameters = [State, AfterTime, NewUuid],
         Ignored = [.. IgnoredParameters.AfterHealing(AfterTime)],
     };

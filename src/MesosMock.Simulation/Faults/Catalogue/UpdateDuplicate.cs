@@ -31,6 +31,7 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
     // dropped.
     private readonly Dictionary<Bytes, (int Left, Framework Framework, Call? Lost)> _repeated = [];
 
+    // Reported in Yelp/task_processing#43 and d2iq-archive/usi#88.
     public override FaultDefinition Definition => new()
     {
         Id = "update.duplicate",
@@ -42,7 +43,6 @@ internal sealed class UpdateDuplicate : UpdateFault, ICallFault
             + "ACKNOWLEDGE, as if that was lost between master and agent.",
         Must = "Handle updates idempotently, and acknowledge every copy.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["Yelp/task_processing#43", "d2iq-archive/usi#88"],
         Parameters = [Copies, Spacing, AfterAck, TerminalOnly, Stale],
         Ignored = [.. IgnoredParameters.AfterHealing(Spacing)],
     };

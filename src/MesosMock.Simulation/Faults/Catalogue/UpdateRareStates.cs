@@ -32,6 +32,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
 
     private int _cyclePosition;
 
+    // Reported in d2iq-archive/kubernetes-mesos#440.
     public override FaultDefinition Definition => new()
     {
         Id = "update.rare-states",
@@ -46,7 +47,7 @@ internal sealed class UpdateRareStates : Fault, ITaskStageFault
         Must = "Handle every state, have a safe default for unknown values, and release a task's "
             + "resources however it ends.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["d2iq-archive/kubernetes-mesos#440", "docs/task-state-reasons.md"],
+        Evidence = ["docs/task-state-reasons.md"],
         Parameters = [States, Order],
     };
 

@@ -18,6 +18,7 @@ internal sealed class UpdateReorder : UpdateFault
 
     private readonly List<Held> _held = [];
 
+    // Reported in wickman/pesos#14.
     public override FaultDefinition Definition => new()
     {
         Id = "update.reorder",
@@ -30,7 +31,7 @@ internal sealed class UpdateReorder : UpdateFault
         Must = "Expect no order between the updates of different tasks. Follow the task state "
             + "machine, not timestamps.",
         Heals = "Held updates are sent at once.",
-        Evidence = ["docs/scheduler-http-api.md", "wickman/pesos#14"],
+        Evidence = ["docs/scheduler-http-api.md"],
         Parameters = [Hold, SameTask, AtMost],
         Ignored = [.. IgnoredParameters.AfterHealing(AtMost)],
     };

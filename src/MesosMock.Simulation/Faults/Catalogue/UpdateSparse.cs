@@ -12,6 +12,7 @@ internal sealed class UpdateSparse : UpdateFault
     private static readonly TypedParameter<bool> EmptyStrings = Parameter.Flag(
         "empty_strings", byDefault: false, "Whether message is empty instead of missing.");
 
+    // Reported in mesos/mesos-go#156 and mesos/kafka#159.
     public override FaultDefinition Definition => new()
     {
         Id = "update.sparse",
@@ -23,7 +24,6 @@ internal sealed class UpdateSparse : UpdateFault
             + "acknowledgement, so the next update does not wait for one.",
         Must = "Do not rely on optional fields, and do not acknowledge an update without a uuid.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mesos/mesos-go#156", "mesos/kafka#159"],
         Parameters = [Omit, EmptyStrings],
         Ignored =
         [

@@ -18,6 +18,7 @@ internal sealed class UpdateStorm : Fault, IActiveFault
         Parameter.Choices<TaskState>(
             "mix", "running", "The task states of invented tasks, used in turn.");
 
+    // Reported in HubSpot/Singularity#1268 and twosigma/Cook#93.
     public override FaultDefinition Definition => new()
     {
         Id = "update.storm",
@@ -29,7 +30,6 @@ internal sealed class UpdateStorm : Fault, IActiveFault
             + "of the framework's tasks; if it has none, they are about invented tasks.",
         Must = "Do not let offers wait behind updates, and limit your concurrent work.",
         Heals = "The burst stops.",
-        Evidence = ["HubSpot/Singularity#1268", "twosigma/Cook#93"],
         Parameters = [Count, Within, Mix],
         Ignored = [.. IgnoredParameters.AfterHealing(Within)],
     };

@@ -12,6 +12,7 @@ internal sealed class WireCorrupt : Fault, IEventFault
 
     private string? _closingStreamId;
 
+    // Reported in mesos/mesos-go#329 and Shopify/toxiproxy#451.
     public override FaultDefinition Definition => new()
     {
         Id = "wire.corrupt",
@@ -23,7 +24,6 @@ internal sealed class WireCorrupt : Fault, IEventFault
             + "UTF-8 or a flipped bit. Or the connection ends inside a record.",
         Must = "Close the stream and subscribe again, without a crash or a busy loop.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mesos/mesos-go#329", "Shopify/toxiproxy#451"],
         Parameters = [Kind, Events],
     };
 

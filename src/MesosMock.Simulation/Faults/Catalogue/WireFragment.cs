@@ -14,6 +14,7 @@ internal sealed class WireFragment : Fault, IStreamFault
     private static readonly TypedParameter<DurationDistribution> Gap = Parameter.Duration(
         "gap", "0s", "Real time between two chunks of a record.");
 
+    // Reported in mesos/mesos-go#329 and MESOS-5943.
     public override FaultDefinition Definition => new()
     {
         Id = "wire.fragment",
@@ -25,7 +26,7 @@ internal sealed class WireFragment : Fault, IStreamFault
             + "are legal.",
         Must = "Decode RecordIO incrementally, however many bytes one read returns.",
         Heals = "Each record is one chunk again, also on open streams.",
-        Evidence = ["mesos/mesos-go#329", "CHANGELOG, MESOS-5943"],
+        Evidence = ["Mesos's own decoder once failed if a read ended inside a request"],
         Parameters = [Split, Size, Coalesce, Gap],
         Ignored =
         [

@@ -18,6 +18,7 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
 
     private int _firings;
 
+    // Reported in MESOS-5943 and HubSpot/Singularity#1622.
     public override FaultDefinition Definition => new()
     {
         Id = "wire.huge-offers",
@@ -29,7 +30,6 @@ internal sealed class WireHugeOffers : Fault, IActiveFault
             + "attributes. Their agents do not exist, so an ACCEPT fails as for any invalid offer.",
         Must = "Read the event in bounded time and memory, and decline the offers.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["CHANGELOG, MESOS-5943", "HubSpot/Singularity#1622"],
         Parameters = [Agents, PortRanges, Attributes],
     };
 

@@ -10,6 +10,7 @@ internal sealed class WireUnknown : Fault, IEventFault
     private static readonly TypedParameter<IReadOnlyList<EventType>> Events =
         Parameter.Choices<EventType>("event", "", "The event types to affect.");
 
+    // Reported in mantl/mantl#995 and DataBiosphere/toil#1630.
     public override FaultDefinition Definition => new()
     {
         Id = "wire.unknown",
@@ -21,7 +22,6 @@ internal sealed class WireUnknown : Fault, IEventFault
             + "type. Null values are sent in JSON only.",
         Must = "Ignore unknown fields and events.",
         Heals = FaultCatalogue.OnlyStops,
-        Evidence = ["mantl/mantl#995", "DataBiosphere/toil#1630"],
         Parameters = [Kind, Events],
     };
 

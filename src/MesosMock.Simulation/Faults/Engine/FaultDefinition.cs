@@ -24,9 +24,9 @@ internal sealed record FaultDefinition
     /// <summary>What happens to the fault's effects when it heals.</summary>
     public required string Heals { get; init; }
 
-    /// <summary>Evidence that this failure occurs in real clusters: an issue as
-    /// owner/repository#number, or a Mesos source file.</summary>
-    public required IReadOnlyList<string> Evidence { get; init; }
+    /// <summary>Evidence that this failure occurs in real clusters, for the manual: a Mesos source
+    /// file, or what the failure has done to a real framework.</summary>
+    public IReadOnlyList<string> Evidence { get; init; } = [];
 
     /// <summary>The fault's parameters.</summary>
     public IReadOnlyList<FaultParameter> Parameters { get; init; } = [];

@@ -54,7 +54,7 @@ internal static partial class FaultPage
           don't.
         - A changed rule also applies to open streams.
         - `fault heal` ends a fault. *Undo* in an entry says what then happens to its effects.
-        - *To survive* ends with its sources: issues on GitHub, or files of Apache Mesos.
+        - *To survive* may end with files of Apache Mesos, or with what a real framework did wrong.
         - A task's *successors* are its replacements, and later tasks with a name that only it had.
         - "(TASK_LOST)" after a state is what a framework without PARTITION_AWARE gets instead.
         - Parameters are listed with their defaults. A time is a duration or a distribution, in
@@ -161,9 +161,9 @@ internal static partial class FaultPage
         var kind = fault.ActsByItself ? "active" : "passive";
         var target = TextTypes.WordOf(fault.Target);
         var healing = fault.Heals == FaultCatalogue.OnlyStops ? "" : $" *Undo:* {fault.Heals}";
-        var evidence = string.Join("; ", fault.Evidence);
+        var evidence = fault.Evidence is [] ? "" : $" ({string.Join("; ", fault.Evidence)})";
         page.Append(Wrap($"- **{fault.Id}** ({kind}, on {target}s): {fault.Does}{healing}"));
-        page.Append(Wrap($"  - *To survive:* {fault.Must} ({evidence})"));
+        page.Append(Wrap($"  - *To survive:* {fault.Must}{evidence}"));
         foreach (var text in fault.Parameters.Select(TextOf).Except(sharedTexts))
         {
             page.Append(Wrap($"  - {text}"));

@@ -70,7 +70,6 @@ public sealed class FaultCatalogueTests
             Assert.EndsWith(".", fault.Does);
             Assert.EndsWith(".", fault.Must);
             Assert.EndsWith(".", fault.Heals);
-            Assert.NotEmpty(fault.Evidence);
             Assert.All(fault.Parameters, parameter =>
             {
                 Assert.Null(parameter.Check(parameter.Default));

@@ -9,6 +9,7 @@ internal sealed class EventFatal : FrameworkRule
     private readonly Dictionary<string, long> _firstFatalEntries = [];
     private readonly HashSet<string> _survivedKinds = [];
 
+    // Reported in mesos/chronos#569.
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "EVENT-FATAL",
@@ -19,7 +20,7 @@ internal sealed class EventFatal : FrameworkRule
             + "before; the mock closed the stream; ERROR; TASK_FINISHED and TASK_KILLED, after "
             + "which a batch framework may exit.",
         Remedy = "Ignore unknown events and fields, and have a default for unknown states.",
-        Source = "mesos/chronos#569",
+        Source = "a foreign task id killed the scheduler thread of Chronos",
         DependsOnTime = true,
     };
 

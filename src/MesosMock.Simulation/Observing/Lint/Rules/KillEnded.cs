@@ -10,6 +10,7 @@ internal sealed class KillEnded : FrameworkRule
 
     private readonly RecentMap<(long EndEntry, int Count)> _kills = new();
 
+    // Reported in d2iq-archive/marathon#4039.
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-ENDED",
@@ -20,7 +21,7 @@ internal sealed class KillEnded : FrameworkRule
             + "after a new subscription.",
         Remedy = "Stop repeating a KILL at every terminal state, and at TASK_UNKNOWN. An unknown "
             + "or lost task may be reported running later: KILL it again then.",
-        Source = "d2iq-archive/marathon#4039",
+        Source = "Marathon looped, since it took a second TASK_LOST for no change",
         DependsOnTime = true,
     };
 

@@ -8,6 +8,7 @@ internal sealed class KillForgotten : FrameworkRule
 
     private readonly Dictionary<TaskId, LostKill> _lostKills = [];
 
+    // Reported in d2iq-archive/marathon#623.
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-FORGOTTEN",
@@ -17,7 +18,7 @@ internal sealed class KillForgotten : FrameworkRule
         Spares = "The task is being killed, however slowly; a fault affected a RECONCILE.",
         Remedy = "Retry a KILL with backoff until you get a terminal state. RECONCILE repeats no "
             + "KILL.",
-        Source = "d2iq-archive/marathon#623",
+        Source = "seen in Marathon",
         DependsOnTime = true,
     };
 

@@ -4,6 +4,7 @@ internal sealed class KillStorm() : RepeatRule(KillsMin)
 {
     private const int KillsMin = 10;
 
+    // Reported in d2iq-archive/marathon#4039.
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "KILL-STORM",
@@ -11,7 +12,7 @@ internal sealed class KillStorm() : RepeatRule(KillsMin)
         Fires = "A framework sends 10 KILLs for one task within 60 s.",
         Spares = "The pauses have doubled twice, to 1 s or more; the KILLs were refused.",
         Remedy = "Wait for the update, and retry a KILL with backoff.",
-        Source = "d2iq-archive/marathon#4039",
+        Source = "Marathon repeated its KILL in a loop",
         DependsOnTime = true,
     };
 

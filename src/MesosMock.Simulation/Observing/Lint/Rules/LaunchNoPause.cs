@@ -10,6 +10,7 @@ internal sealed class LaunchNoPause : FrameworkRule
 
     private readonly RecentMap<Chain> _chains = new();
 
+    // Reported in d2iq-archive/marathon#1504.
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "LAUNCH-NO-PAUSE",
@@ -19,7 +20,7 @@ internal sealed class LaunchNoPause : FrameworkRule
         Spares = "Launches on invalid offers; tasks that fail in parallel; a success in between; "
             + "different commands under one name, or under numbered names.",
         Remedy = "Wait 1 s after the first failure, and double the pause after each further one.",
-        Source = "d2iq-archive/marathon#1504",
+        Source = "seen in Marathon",
     };
 
     public override Traffic Watches => Traffic.Update;

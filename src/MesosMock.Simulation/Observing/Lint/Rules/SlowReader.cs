@@ -6,6 +6,7 @@ internal sealed class SlowReader : FrameworkRule
 
     private TimeSpan? _reportedStall;
 
+    // Reported in HubSpot/Singularity#1622.
     public override LintRuleInfo Info => field ??= new()
     {
         Id = "SLOW-READER",
@@ -15,7 +16,7 @@ internal sealed class SlowReader : FrameworkRule
         Spares = "A fault affects the stream; the process is stopped, as in a debugger, and makes "
             + "no calls.",
         Remedy = "Read the stream in one thread or task, and handle the events in another.",
-        Source = "HubSpot/Singularity#1622",
+        Source = "seen in Singularity",
         DependsOnTime = true,
     };
 
