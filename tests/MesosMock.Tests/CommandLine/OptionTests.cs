@@ -88,7 +88,7 @@ public sealed class OptionTests
     {
         var answer = await CommandLineHarness.InvokeAsync(["help"]);
 
-        Assert.Matches("(?s)  readme .*  install .*  grade .*  architecture ", answer.Output);
+        Assert.Matches("(?s)  readme .*  install .*  grade .*  changelog ", answer.Output);
     }
 
     [Theory]
