@@ -5,7 +5,7 @@ namespace MesosMock.Console.Data;
 /// <summary>Formats the stories of actions as coloured lines.</summary>
 internal static class StoryText
 {
-    public const string Legend = "(→ due to the action, · came later)";
+    public const string Legend = "(→ due to the action, · later)";
 
     public const string NoneYet = "nothing has been broken yet";
 
