@@ -451,7 +451,7 @@ internal sealed class MasterServer : IAsyncDisposable
             Lint = lint,
             Client = new ClientDriver(cluster.Simulator.Observers.ManualStops, realTime),
             Scheduler = options.Scheduler is { } scheduler
-                ? new SchedulerDriver(scheduler, cluster.Simulator, journal, lint)
+                ? new SchedulerDriver(scheduler, cluster.Simulator, lint)
                 : null,
             Files = new FileEffects(options.SaveRatios, options.SaveExpectation, journal),
         };

@@ -227,7 +227,7 @@ internal sealed class OwnMock : IMockHandle
     {
         public Task<string?>? FreshCluster => request.FreshCluster;
 
-        public string? Replay(ClusterView view, IClusterJournal journal, long? story) =>
+        public string? Replay(ClusterView view, long? story) =>
             ActionLanguage.SchedulerActions.NoReplay;
 
         public string? Reset() => request.Reset();

@@ -99,7 +99,7 @@ internal static class ScenarioExport
     private static void Send(
         string path, string kind, IReadOnlySet<long> marked, long? story, ConsoleContext context)
     {
-        if (context.View is not { } view || context.Sources.Journal is not { } journal)
+        if (context.View is not { } view)
         {
             context.Refuse("no data from the server yet");
         }
@@ -109,12 +109,12 @@ internal static class ScenarioExport
         }
         else if (kind.Equals(AsTalk, StringComparison.OrdinalIgnoreCase))
         {
-            var source = new ScenarioSource(path, view, journal, Marked: new HashSet<long>());
+            var source = new ScenarioSource(path, view, Marked: new HashSet<long>());
             context.Send(new Intent.Export(source with { Rehearsal = context.Rehearsal.Finish() }));
         }
         else if (kind.Equals(AsTest, StringComparison.OrdinalIgnoreCase))
         {
-            var source = new ScenarioSource(path, view, journal, marked) { Story = story };
+            var source = new ScenarioSource(path, view, marked) { Story = story };
             context.Send(new Intent.Export(source));
         }
         else

@@ -17,20 +17,17 @@ internal sealed class LastingNames
     private readonly StartState _start;
     private readonly FrameworkView[] _frameworks;
     private readonly Instant _firstActionAt;
-    private readonly long? _subscriptionSequence;
     private readonly PastNames _names;
 
     // Whether a step so far has failed tasks, and whether one has failed agents.
     private bool _followsFailure;
     private bool _followsAgentFailure;
 
-    /// <param name="run">The history of the run.</param>
     /// <param name="view">The cluster now.</param>
     /// <param name="start">The state from which the scenario starts.</param>
     /// <param name="exported">The actions that become steps, the oldest first.</param>
     /// <param name="agents">Chooses the tasks that stand for agents.</param>
     public LastingNames(
-        PastRun run,
         ClusterView view,
         StartState start,
         IReadOnlyList<DoneAction> exported,
@@ -52,7 +49,6 @@ internal sealed class LastingNames
         var oldestPresent = oldestFirst.Find(framework => !framework.HadLeftBefore(firstActionAt));
         Tested = oldestPresent ?? oldestFirst.FirstOrDefault();
         _names = new(oldestFirst.SelectMany(PastRun.AllTasksOf));
-        _subscriptionSequence = run.HasGaps ? null : run.FirstSubscription?.Sequence;
     }
 
     /// <summary>The framework under test; null without one.</summary>
@@ -114,7 +110,7 @@ internal sealed class LastingNames
             step.When = Escape(condition);
         }
 
-        if (_subscriptionSequence is { } subscribed && step.Action.Entry.Sequence < subscribed)
+        if (step.Action.Entry.Time < _view.ActionLog.SubscribedAt)
         {
             step.Notes.Add("this was done before the framework subscribed");
         }

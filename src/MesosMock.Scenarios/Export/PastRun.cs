@@ -1,60 +1,33 @@
-using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Simulation.Journal;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Export;
 
-/// <summary>The mock's history as far as the journal still has it: the actions and their
-/// results.</summary>
+/// <summary>The mock's history: the actions and their results.</summary>
 internal sealed class PastRun
 {
-    private const int PageSize = 4_096;
-
-    private readonly List<DoneAction> _actions = [];
-    private JournalEntry? _pendingAction;
-    private bool _hasSeenTask;
-
-    public PastRun(IClusterJournal journal, ClusterView view)
+    public PastRun(ClusterView view)
     {
-        var page = new JournalEntry[PageSize];
-        var lastReadSequence = 0L;
-        var newestSequence = journal.Last;
-        while (lastReadSequence < newestSequence)
-        {
-            var count = journal.Read(lastReadSequence, page);
-            if (count == 0)
-            {
-                break;
-            }
-
-            foreach (var entry in page.AsSpan(0, count))
-            {
-                if (entry.Sequence != lastReadSequence + 1)
-                {
-                    HasGaps = true;
-                }
-
-                lastReadSequence = entry.Sequence;
-                Observe(entry);
-            }
-        }
-
+        Actions = [.. view.ActionLog.Actions.Select(Read).OfType<DoneAction>()];
+        Warning = view.ActionLog.IsComplete
+            ? null
+            : $"The mock keeps {ActionLog.CountMax:N0} actions at most, so actions are missing.";
         var frameworks = view.Frameworks.Concat(view.CompletedFrameworks);
         FrameworkView[] real = [.. frameworks.Where(known => known.HasSubscribed)];
-        IsIdle = real.Length > 0 && !_hasSeenTask && !real.SelectMany(AllTasksOf).Any();
+        IsIdle = real.Length > 0 && !real.SelectMany(AllTasksOf).Any()
+            && !view.TaskEnds.Any(end => end.Value > 0);
     }
 
-    /// <summary>The actions that were not refused, the oldest first.</summary>
-    public IReadOnlyList<DoneAction> Actions => _actions;
+    /// <summary>The actions that were not refused, the oldest first. Questions are left out.
+    /// </summary>
+    public IReadOnlyList<DoneAction> Actions { get; }
 
-    /// <summary>Whether the journal has dropped entries.</summary>
-    public bool HasGaps { get; }
+    /// <summary>A comment for a file of all actions; null unless the mock has dropped some.
+    /// </summary>
+    public string? Warning { get; }
 
     /// <summary>Whether there was a framework, but never a task.</summary>
     public bool IsIdle { get; }
-
-    /// <summary>The oldest SUBSCRIBED event in the journal; null for none.</summary>
-    public JournalEntry? FirstSubscription { get; private set; }
 
     public static IEnumerable<TaskView> AllTasksOf(FrameworkView framework) =>
         framework.Tasks.Concat(framework.UnreachableTasks).Concat(framework.CompletedTasks);
@@ -71,40 +44,20 @@ internal sealed class PastRun
         && view.Frameworks.Concat(view.CompletedFrameworks).SelectMany(AllTasksOf)
             .Any(task => task.State == Protocol.V1.TaskState.Finished);
 
-    private void Observe(in JournalEntry entry)
+    private static DoneAction? Read(LoggedAction action)
     {
-        switch (entry)
+        if (ActionLines.Parse(action.Line) is not { } parsed)
         {
-            case { Kind: JournalKind.Action }:
-                _pendingAction = entry;
-                break;
-            case { Kind: JournalKind.Note }:
-                ObserveNote(entry);
-                break;
-            case { EventType: EventType.Subscribed }:
-                FirstSubscription ??= entry;
-                break;
-            case { Kind: JournalKind.Event, Task: not null, State: not null }:
-                _hasSeenTask = true;
-                break;
-        }
-    }
-
-    /// <summary>Adds the pending action to the history if this journal note says that it was
-    /// carried out.</summary>
-    private void ObserveNote(in JournalEntry entry)
-    {
-        if (_pendingAction is not { } action
-            || ActionSummary.Find(action, entry) is not { } summary)
-        {
-            return;
+            return null;
         }
 
-        _pendingAction = null;
-        if (!summary.IsRefusal && ActionLines.Parse(action.Detail ?? "") is { } parsed)
+        var entry = new JournalEntry
         {
-            _actions.Add(new DoneAction(action, parsed, summary.Facts));
-        }
+            Sequence = action.Sequence,
+            Time = action.Time,
+            Detail = action.Line,
+        };
+        return new(entry, parsed, action.Facts);
     }
 }
 

@@ -10,7 +10,7 @@ internal static class ScenarioWriter
     private static readonly TimeSpan Margin = TimeSpan.FromMinutes(5);
 
     /// <summary>Writes the text of a scenario file.</summary>
-    /// <param name="source">The cluster and its journal.</param>
+    /// <param name="source">The cluster, and what to export of it.</param>
     /// <returns>The text, or why there is none.</returns>
     public static (ScenarioText? Scenario, string Problem) Write(ScenarioSource source)
     {
@@ -92,7 +92,7 @@ internal static class ScenarioWriter
         }
 
         var view = source.View;
-        var run = new PastRun(source.Journal, view);
+        var run = new PastRun(view);
         var start = new StartState(scope, view);
         var repeated = new RepeatedFailures(scope, start, run, view);
         var steps = new StepList(run, view, scope, start, repeated);
@@ -110,12 +110,12 @@ internal static class ScenarioWriter
                 return Write(source with { Story = configured.Sequence });
             }
 
-            return (Scenario: null, Problem: ExplainEmpty(steps, run, isMarked));
+            return (Scenario: null, Problem: ExplainEmpty(steps, isMarked));
         }
 
         var omissions = FindOmissions(scope, steps, view).ToList();
         title = title is null ? null : title + string.Concat(omissions.Select(one => one.Suffix));
-        var notes = bugs.Describe().Concat(WarningsOf(steps, run))
+        var notes = bugs.Describe().Concat(WarningsOf(steps, run, scope))
             .Concat(omissions.Select(omission => omission.Note));
         var writer = new ScenarioSteps(steps, bugs, repeated, start, view) { IsIdle = run.IsIdle };
         var pauses = start.Time + steps.RealTime + bugs.RealTime + writer.WaitsAfterHarm;
@@ -299,33 +299,28 @@ internal static class ScenarioWriter
         return rune.IsBmp ? $"\\u{rune.Value:X4}" : $"\\U{rune.Value:X8}";
     }
 
-    private static string ExplainEmpty(StepList steps, PastRun run, bool isMarked)
+    private static string ExplainEmpty(StepList steps, bool isMarked)
     {
         if (steps.Steps is [var first, ..] && first.Notes.Count > 0)
         {
             return $"no step; {first.Notes[0]}";
         }
 
-        if (isMarked)
-        {
-            return "no marked row is an action; \\ clears the marks";
-        }
-
-        return run.HasGaps
-            ? "the journal has no action any more; see [journal] keep"
+        return isMarked
+            ? "no marked row is an action; \\ clears the marks"
             : "nothing was done or found yet; break something first";
     }
 
-    private static IEnumerable<string> WarningsOf(StepList steps, PastRun run)
+    private static IEnumerable<string> WarningsOf(StepList steps, PastRun run, ExportScope scope)
     {
         if (steps.LacksMessageChange)
         {
             yield return "An edit or a loss of a message is left out, so the bug may not show.";
         }
 
-        if (run.HasGaps)
+        if (scope.IsWholeRun && run.Warning is { } warning)
         {
-            yield return "Older entries of the journal are gone, so actions may be missing.";
+            yield return warning;
         }
     }
 

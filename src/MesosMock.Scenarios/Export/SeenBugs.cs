@@ -35,7 +35,7 @@ internal sealed class SeenBugs
     private readonly IReadOnlyList<ServiceRatio> _serviceRatios;
 
     /// <param name="steps">The actions of the run.</param>
-    /// <param name="run">The run's journal.</param>
+    /// <param name="run">All actions of the run.</param>
     /// <param name="view">The cluster now.</param>
     /// <param name="scope">The part that is exported.</param>
     /// <param name="timeout">The time limit of a recovery.</param>
@@ -68,7 +68,7 @@ internal sealed class SeenBugs
             _frameworkLeftAt = framework?.UnregisteredAt ?? framework?.DisconnectedAt;
         }
 
-        var subscribed = run.FirstSubscription?.Time ?? view.StartedAt;
+        var subscribed = view.ActionLog.SubscribedAt ?? view.StartedAt;
         FirstPause = _findings.Where(finding => !isPart && finding.First <= firstActionAt)
             .Select(finding => PauseFor(finding, finding.First - subscribed))
             .Aggregate(default(ExportPause), ExportPause.Cover);

@@ -55,8 +55,8 @@ internal sealed class StepList
         {
             var isChosen = action.IsRepeated
                 || (scope.Includes(action.Entry.Sequence) && !repeated.Replaces(action));
-            var isStep = !action.Parsed.Action.Info.IsQuestion && !action.IsOfExpectation;
-            return isChosen && isStep && !IsDebugging(action) && !idle.Contains(action);
+            return isChosen && !action.IsOfExpectation && !IsDebugging(action)
+                && !idle.Contains(action);
         }
 
         _scope = scope;
@@ -77,7 +77,7 @@ internal sealed class StepList
         {
             StalledApp = scope.StalledApp,
         };
-        _names = new LastingNames(run, view, start, exported, _agents);
+        _names = new LastingNames(view, start, exported, _agents);
         _newRules = repeated.Options.Faults.Count;
         foreach (var number in Enumerable.Range(1, _newRules))
         {

@@ -18,10 +18,10 @@ internal sealed class TalkWriter
         _view = source.View;
         _start = new(scope, _view);
         _notes = new(rehearsal.Notes);
-        Run = new(source.Journal, _view);
-        var actions = Run.Actions.Where(action => !action.Parsed.Action.Info.IsQuestion).ToList();
+        Run = new(_view);
+        var actions = Run.Actions.ToList();
         var agents = new AgentsByTasks(actions, _view.AllAgents.Count, new HashSet<int>(), _start);
-        _names = new(Run, _view, _start, actions, agents);
+        _names = new(_view, _start, actions, agents);
         actions.ForEach(Add);
         AddNotesBefore(long.MaxValue);
     }
@@ -42,9 +42,9 @@ internal sealed class TalkWriter
 
         var runLine = ExportCommand.LineOfTalk(source, rehearsal);
         List<string> notes = [.. source.View.Options.Rerun?.Notes ?? []];
-        if (writer.Run.HasGaps)
+        if (writer.Run.Warning is { } warning)
         {
-            notes.Add("Older entries of the journal are gone, so actions may be missing.");
+            notes.Add(warning);
         }
 
         string[] lines =

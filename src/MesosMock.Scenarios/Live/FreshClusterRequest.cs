@@ -27,9 +27,9 @@ internal sealed class FreshClusterRequest : IClusterHost
         return Asked.Result is null ? null : IClusterHost.IsStarting;
     }
 
-    public string? Replay(ClusterView view, IClusterJournal journal, long? story)
+    public string? Replay(ClusterView view, long? story)
     {
-        var source = new ScenarioSource(Path: "", view, journal, Marked: new HashSet<long>())
+        var source = new ScenarioSource(Path: "", view, Marked: new HashSet<long>())
         {
             Story = story ?? StoryChoice.FindToReplay(view)?.Sequence,
         };

@@ -100,7 +100,7 @@ internal sealed class WatchedRun(LiveChecks live, Action<long> onFailure)
         // A scenario may end before its last action has a reply, and therefore a sequence number.
         await _findLastAction().WaitAsync(ReplyTimeout, live.Time)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        var run = new PastRun(live.Server.Journal, await live.Server.TakeViewAsync());
+        var run = new PastRun(await live.Server.TakeViewAsync());
         var ofUser = run.Actions
             .Where(action => !IsOwn(action.Entry.Sequence) && !action.Facts.ChangesNothing);
         return [.. ofUser.Where(one => one.Name != BreakActions.Noun && !one.IsOfExpectation)];

@@ -13,7 +13,7 @@ internal interface IClusterHost
     Task<string?>? FreshCluster { get; }
 
     /// <inheritdoc cref="ISchedulerHost.Replay"/>
-    string? Replay(ClusterView view, IClusterJournal journal, long? story);
+    string? Replay(ClusterView view, long? story);
 
     /// <inheritdoc cref="ISchedulerHost.Reset"/>
     string? Reset();

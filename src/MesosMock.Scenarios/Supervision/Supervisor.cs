@@ -226,9 +226,9 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     public string? Change(SchedulerChange change) =>
         Process is { } process ? process.Change(change) : SchedulerActions.NoProcess;
 
-    public string? Replay(ClusterView view, IClusterJournal journal, long? story) =>
+    public string? Replay(ClusterView view, long? story) =>
         _plan.ClusterHost is { } host
-            ? host.Replay(view, journal, story)
+            ? host.Replay(view, story)
             : SchedulerActions.NoReplay;
 
     public string? Reset() => _plan.ClusterHost is { } host ? host.Reset() : ClusterActions.NoReset;

@@ -27,10 +27,9 @@ internal interface ISchedulerHost
     string? Change(SchedulerChange change);
 
     /// <param name="view">The cluster now.</param>
-    /// <param name="journal">The cluster's journal.</param>
     /// <param name="story">The story to replay; null for the story that failed.</param>
     /// <returns>Why a replay is not possible; null if a fresh cluster is about to start.</returns>
-    string? Replay(ClusterView view, IClusterJournal journal, long? story);
+    string? Replay(ClusterView view, long? story);
 
     /// <returns>Why a reset is not possible; null if a fresh cluster is about to start.</returns>
     string? Reset();

@@ -2,8 +2,7 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>Reports the state of the framework's process and probe to the observers, and forwards
 /// actions to the scheduler host. Only the loop's current runner may call this class.</summary>
-internal sealed class SchedulerDriver(
-    ISchedulerHost host, Simulator simulator, IClusterJournal journal, LintDriver? lint)
+internal sealed class SchedulerDriver(ISchedulerHost host, Simulator simulator, LintDriver? lint)
 {
     private readonly FrameworkFlags? _flags = host.Flags.IsEmpty ? null : host.Flags;
 
@@ -69,7 +68,7 @@ internal sealed class SchedulerDriver(
     }
 
     /// <returns>Why the replay is refused; null if it has begun.</returns>
-    public string? Replay(long? story) => host.Replay(new ClusterView(simulator), journal, story);
+    public string? Replay(long? story) => host.Replay(new ClusterView(simulator), story);
 
     /// <returns>Why the reset is refused; null if it has begun.</returns>
     public string? Reset() => host.Reset();

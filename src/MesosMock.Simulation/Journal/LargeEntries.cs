@@ -99,7 +99,7 @@ internal sealed class LargeEntries(List<JournalEntry> entries, Func<long, int> i
         IsShortened = true,
     };
 
-    /// <summary>An export still repeats an action with a short line, whatever it has hit.</summary>
+    /// <summary>The Timeline still shows the answer of an action with a short line.</summary>
     private static ActionSummary? Shorten(ActionSummary action)
     {
         if (action.Line.Length > ShortLength)

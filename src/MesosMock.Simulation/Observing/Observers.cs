@@ -229,6 +229,7 @@ internal sealed class Observers
     public void OnJournalEntry(in JournalEntry entry)
     {
         Health?.Observe(entry);
+        Stories.Actions.Observe(entry);
         if (Stories.IsOn)
         {
             Stories.Observe(entry);

@@ -87,6 +87,10 @@ internal static class Shapes
 
     public static readonly Shape<ActionStory> Story = new(StoryCopies.Of);
 
+    public static readonly Shape<ActionLogView> ActionLog = new(StoryCopies.Of);
+
+    public static readonly Shape<LoggedAction> Action = new(StoryCopies.Of);
+
     public static readonly Shape<SchedulerView> Scheduler = new(SchedulerCopies.Of);
 
     public static readonly Shape<BreakView> Breaks = new(TrafficCopies.CopyBreaks);

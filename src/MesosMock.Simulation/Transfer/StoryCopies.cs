@@ -54,6 +54,17 @@ internal static class StoryCopies
         };
     }
 
+    public static ActionLogView Of(ViewCodec codec, ActionLogView? source) => new(
+        codec.List(source?.Actions, (part, action) => part.Shared(Shapes.Action, action)),
+        codec.Flag(source?.IsComplete),
+        codec.NumberOrNull(source?.SubscribedAt));
+
+    public static LoggedAction Of(ViewCodec codec, LoggedAction? source) => new(
+        codec.Number(source?.Sequence),
+        codec.Number(source?.Time),
+        codec.Text(source?.Line),
+        codec.Part(source?.Facts, RecordCopies.CopyActionFacts));
+
     public static DebuggerStop CopyDebuggerStop(ViewCodec codec, DebuggerStop? source) => new(
         codec.Number(source?.From),
         codec.Number(source?.Until));

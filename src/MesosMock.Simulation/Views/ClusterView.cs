@@ -50,6 +50,7 @@ internal sealed partial class ClusterView
         HeldMessages = simulator.Messages.Views;
         Lint = simulator.Observers.Linter?.View ?? LintView.Off;
         Stories = simulator.Observers.Stories.Views;
+        ActionLog = simulator.Observers.Stories.Actions.View;
         DebuggerStops = simulator.Observers.DebuggerStops.All;
         Reconnects = simulator.Observers.ManualStops.Reconnects;
         StartedAt = simulator.Started;
@@ -133,6 +134,9 @@ internal sealed partial class ClusterView
     /// <summary>The flags for running the framework, which the export of a scenario repeats; null
     /// if none is given.</summary>
     internal FrameworkFlags? FrameworkFlags { get; }
+
+    /// <inheritdoc cref="Simulation.Stories.ActionLog"/>
+    internal ActionLogView ActionLog { get; }
 
     /// <summary>The stories of the most recent actions, the oldest first.</summary>
     internal IReadOnlyList<ActionStory> Stories { get; }

@@ -33,6 +33,7 @@ internal sealed partial class ClusterView
         HeldMessages = codec.Views(Shapes.HeldMessages, source?.HeldMessages);
         Lint = codec.Shared(Shapes.Lint, source?.Lint);
         Stories = codec.List(source?.Stories, (part, story) => part.Shared(Shapes.Story, story));
+        ActionLog = codec.Shared(Shapes.ActionLog, source?.ActionLog);
         StartedAt = codec.Number(source?.StartedAt);
         Scheduler = codec.SharedOrNull(Shapes.Scheduler, source?.Scheduler);
         ServiceRatios = codec.List(source?.ServiceRatios, CopyServiceRatio);

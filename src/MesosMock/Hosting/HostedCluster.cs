@@ -61,8 +61,7 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// <summary>The cluster's stories, verdicts and findings.</summary>
     public ResultSource Results => new(
         async () => await Server.ReadAsync(ReadResults),
-        async () => await Server.TakeConsoleViewAsync(),
-        Server.Journal);
+        async () => await Server.TakeConsoleViewAsync());
 
     /// <param name="command">The words after <c>--</c>; null for none.</param>
     /// <param name="flags">How the framework is run.</param>

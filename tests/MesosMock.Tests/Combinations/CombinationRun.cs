@@ -181,7 +181,7 @@ internal sealed class CombinationRun(Combination combination)
         }
 
         var (scenario, _) = ScenarioWriter.Write(
-            new("a.toml", run.Cluster.View, run.Journal, new HashSet<long>()) { Story = story });
+            new("a.toml", run.Cluster.View, new HashSet<long>()) { Story = story });
         if (scenario is null)
         {
             return [];

@@ -75,7 +75,7 @@ public sealed class PrintedOptionsTests
         var remote = new Journey().Send(new() { View = world.Cluster.Cluster.View }).View;
 
         var (export, _) =
-            ScenarioWriter.Write(new("a.toml", remote, world.Journal, new HashSet<long>()));
+            ScenarioWriter.Write(new("a.toml", remote, new HashSet<long>()));
 
         Assert.Contains(expected.Replace("FOLDER", folder.Path), export?.Text);
         Assert.DoesNotContain("hush", export?.Text);

@@ -124,7 +124,7 @@ public sealed class CheckListTests
         Assert.Contains("Press E to export", Finish(console, CheckState.Pass).Screen);
 
         context.Verdicts.MarkExported(
-            new ScenarioSource("a", context.View, console.Run.Journal, new HashSet<long>()));
+            new ScenarioSource("a", context.View, new HashSet<long>()));
 
         Assert.DoesNotContain("Press ", console.Wait(0).Screen);
     }

@@ -40,7 +40,7 @@ public sealed class ResetQuestionTests
         console.Run.Act(Fail, 140);
         var context = console.Wait(0).Terminal.App.Context;
         var source = new ScenarioSource(
-            "a", context.View!, console.Run.Journal, new HashSet<long>())
+            "a", context.View!, new HashSet<long>())
         {
             Story = story is { } place ? console.Run.Stories[place].Sequence : null,
         };

@@ -151,7 +151,7 @@ public sealed class StoryWaitTests
         run.Act($"messages drop {run.Cluster.View.HeldMessages[0].Number}", 0);
         run.Act("heal", 200);
 
-        var refusal = new FreshClusterRequest().Replay(run.Cluster.View, run.Journal, story: null);
+        var refusal = new FreshClusterRequest().Replay(run.Cluster.View, story: null);
 
         Assert.Equal(isOffered, refusal is null);
         Assert.Equal(isOffered, console.Wait(0).Screen.Contains("to replay"));

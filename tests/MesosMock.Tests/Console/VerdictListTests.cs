@@ -60,7 +60,7 @@ public sealed class VerdictListTests
         var verdicts = failed.Wait(0).Terminal.App.Context.Verdicts;
         var (first, second) = (failed.Run.Stories[0], failed.Run.Stories[1]);
         var request = new FreshClusterRequest();
-        Assert.Null(request.Replay(failed.Run.Cluster.View, failed.Run.Journal, first.Sequence));
+        Assert.Null(request.Replay(failed.Run.Cluster.View, first.Sequence));
         var fresh = new HandRun().Cluster;
         fresh.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
         fresh.Simulator.Observers.Scheduler.Played = await request.Asked;

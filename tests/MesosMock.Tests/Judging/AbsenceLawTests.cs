@@ -119,7 +119,7 @@ public sealed class AbsenceLawTests
         run.Wait(80);
 
         var export = run.ExportFailed();
-        var refusal = new FreshClusterRequest().Replay(run.Cluster.View, run.Journal, story: null);
+        var refusal = new FreshClusterRequest().Replay(run.Cluster.View, story: null);
 
         var stop = Assert.Single(export.Split('\n'), line => line.Contains("do = \"restart\""));
         Assert.Contains("down = \"203", stop);
@@ -153,7 +153,7 @@ public sealed class AbsenceLawTests
         run.Wait(30);
         var story = run.Act("tasks force task(work-1) FAILED", 30).Sequence;
 
-        Assert.Null(new FreshClusterRequest().Replay(run.Cluster.View, run.Journal, story));
+        Assert.Null(new FreshClusterRequest().Replay(run.Cluster.View, story));
     }
 
     [Theory]

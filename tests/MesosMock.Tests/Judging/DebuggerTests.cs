@@ -426,7 +426,7 @@ public sealed class DebuggerTests
         var run = Start(new(Bug.IgnoresFailed));
         run.Act(Fail, 20);
         var request = new FreshClusterRequest();
-        Assert.Null(request.Replay(run.Cluster.View, run.Journal, story: null));
+        Assert.Null(request.Replay(run.Cluster.View, story: null));
         var played = await request.Asked;
         return Prepare(played!.Body, statement, bug); // a replay was asked for
     }

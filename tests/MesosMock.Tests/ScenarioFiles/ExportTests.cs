@@ -221,29 +221,30 @@ public sealed class ExportTests
     }
 
     [Fact]
-    public void An_export_renumbers_a_failover_fault_even_if_the_journal_lost_older_faults()
+    public void An_export_renumbers_a_failover_fault_if_it_leaves_out_older_faults()
     {
         _world.Act("fault add update.lost");
-        var forgotten = _world.Journal.Entries.Count;
+        var older = _world.Journal.Last;
         _world.Act("master failover --gap 60s");
         _world.Act("fault heal 2");
-        _world.Journal.Entries.RemoveRange(0, forgotten);
+        var marked = _world.Journal.Entries.Select(entry => entry.Sequence)
+            .Where(sequence => sequence > older);
 
-        Assert.Equal("fault heal 1", LinesOf(Export()).ElementAtOrDefault(1));
+        Assert.Equal("fault heal 1", LinesOf(Export([.. marked])).ElementAtOrDefault(1));
     }
 
     [Fact]
-    public void A_scenario_export_needs_an_action_and_warns_of_evicted_journal_entries()
+    public void A_scenario_export_needs_an_action_but_no_journal()
     {
         _world.Subscribe();
         Assert.Contains("nothing was done or found yet", Write([]).Problem);
         _world.Act("agents add 1");
         Assert.Contains("no marked row is an action", Write([1]).Problem);
 
-        _world.Journal.Entries.RemoveAt(0);
-        Export();
+        _world.Journal.Entries.Clear();
 
-        Assert.Contains("actions may be missing", _text);
+        Assert.StartsWith("agents add", Assert.Single(LinesOf(Export())));
+        Assert.DoesNotContain("missing", _text);
     }
 
     [Theory]
@@ -335,8 +336,7 @@ public sealed class ExportTests
     }
 
     private (ScenarioText? Scenario, string Problem) Write(HashSet<long> marked) =>
-        ScenarioWriter.Write(
-            new("my web.toml", _world.Cluster.Cluster.View, _world.Journal, marked));
+        ScenarioWriter.Write(new("my web.toml", _world.Cluster.Cluster.View, marked));
 
     private static IEnumerable<string> LinesOf(Scenario scenario) =>
         scenario.Steps.SelectMany(step => step.Lines);

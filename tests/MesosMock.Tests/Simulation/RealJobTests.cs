@@ -125,7 +125,7 @@ public sealed class RealJobTests
     private string Export()
     {
         var view = _cluster.Cluster.View;
-        var source = new ScenarioSource("a.toml", view, _journal, new HashSet<long>());
+        var source = new ScenarioSource("a.toml", view, new HashSet<long>());
         return ScenarioWriter.Write(source).Scenario!.Text;
     }
 

@@ -174,7 +174,7 @@ public sealed class DebuggingTests
         cluster.Apply(new Command.Act("expect set timeout=auto"));
 
         var request = new FreshClusterRequest();
-        Assert.Null(request.Replay(cluster.View, replay.Runner.Journal, story: null));
+        Assert.Null(request.Replay(cluster.View, story: null));
 
         var next = LiveReplay.Read((await request.Asked)!).Scenario!;
         Assert.Equal(TimeSpan.FromMinutes(2), next.Server.Cluster.Design.Timeout);

@@ -122,7 +122,7 @@ internal sealed class HandRun
     public string Export(long? story = null)
     {
         var (scenario, problem) = ScenarioWriter.Write(
-            new("a.toml", Cluster.View, Journal, new HashSet<long>()) { Story = story });
+            new("a.toml", Cluster.View, new HashSet<long>()) { Story = story });
         Assert.Equal("", problem);
         return scenario!.Text; // no problem, so there
     }

@@ -126,7 +126,7 @@ public sealed class LateStoryTests
 
     private static ScenarioText Write(HandRun run, long story)
     {
-        ScenarioSource source = new("a.toml", run.Cluster.View, run.Journal, new HashSet<long>());
+        ScenarioSource source = new("a.toml", run.Cluster.View, new HashSet<long>());
         return Assert.IsType<ScenarioText>(
             ScenarioWriter.Write(source with { Story = story }).Scenario);
     }

@@ -71,7 +71,7 @@ public sealed class StoryExportTests
         };
 
         var (export, _) = ScenarioWriter.Write(
-            new("a.toml", new ClusterView(simulator), run.Journal, new HashSet<long>()));
+            new("a.toml", new ClusterView(simulator), new HashSet<long>()));
 
         Assert.Contains("do = \"work\" },\n  { wait = ", export?.Body);
         Assert.Contains(
@@ -96,7 +96,7 @@ public sealed class StoryExportTests
         run.Act($"messages drop {run.Cluster.View.HeldMessages[0].Number}", 0);
         var host = new FreshClusterRequest();
 
-        var refusal = host.Replay(run.Cluster.View, run.Journal, run.Stories[0].Sequence);
+        var refusal = host.Replay(run.Cluster.View, run.Stories[0].Sequence);
 
         Assert.Contains("cannot be replayed", refusal);
     }

@@ -137,7 +137,7 @@ public sealed class StoryMomentTests
         }
 
         var request = new FreshClusterRequest();
-        Assert.Null(request.Replay(run.Cluster.View, run.Journal, story: null));
+        Assert.Null(request.Replay(run.Cluster.View, story: null));
         var played = (await request.Asked)!;
         var scenario = LiveReplay.Prepare(played, isSupervised: false);
         var fresh = new SimulatedRunner(scenario.Server, new());

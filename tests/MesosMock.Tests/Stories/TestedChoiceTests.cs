@@ -35,7 +35,7 @@ public sealed class TestedChoiceTests
         Assert.Equal(refusal, Write(run, story.Sequence).Problem);
         Assert.Equal(refusal, Write(run, story: null).Problem);
         var request = new FreshClusterRequest();
-        Assert.Equal(refusal, request.Replay(run.Cluster.View, run.Journal, story: null));
+        Assert.Equal(refusal, request.Replay(run.Cluster.View, story: null));
     }
 
     [Fact]
@@ -167,7 +167,7 @@ public sealed class TestedChoiceTests
 
     private static (ScenarioText? Scenario, string Problem) Write(HandRun run, long? story) =>
         ScenarioWriter.Write(
-            new("a.toml", run.Cluster.View, run.Journal, new HashSet<long>()) { Story = story });
+            new("a.toml", run.Cluster.View, new HashSet<long>()) { Story = story });
 
     private static FrameworkTraits BlogWith(Bug bug) => new(bug)
     {

@@ -130,7 +130,7 @@ public sealed class RunResultsTests
         Update(run);
         using var stream = new MemoryStream();
 
-        page.Update(run.Cluster.ViewForConsole(), run.Journal, isLast: true);
+        page.Update(run.Cluster.ViewForConsole(), isLast: true);
         page.Prepare()(stream);
 
         var html = Encoding.UTF8.GetString(stream.ToArray());
@@ -153,7 +153,7 @@ public sealed class RunResultsTests
         var time = new FakeTimeProvider();
         var run = new HandRun(Bug.IgnoresFailed);
         var keeper = new ResultKeeper(file, time);
-        var source = new ResultSource(ReadAsync, TakeViewAsync, run.Journal);
+        var source = new ResultSource(ReadAsync, TakeViewAsync);
         await keeper.UpdateAsync(source, isLast: false);
         run.Act(Fail, 130);
 

@@ -191,12 +191,12 @@ internal static class SchedulerKeys
     /// <returns>A sentence with a final space; null unless the replay takes long.</returns>
     private static string? FindLength(long? story, ConsoleContext context)
     {
-        if (context.View is not { } view || context.Sources.Journal is not { } journal)
+        if (context.View is not { } view)
         {
             return null;
         }
 
-        var source = new ScenarioSource(Path: "", view, journal, Marked: new HashSet<long>());
+        var source = new ScenarioSource(Path: "", view, Marked: new HashSet<long>());
         var scenario = context.Sources.PreviewReplay(source with { Story = story });
         return ReplayLength.Describe(scenario?.Duration ?? TimeSpan.Zero) is { } length
             ? $"The replay takes {length}. "

@@ -11,6 +11,11 @@ internal sealed class KeptStories
     /// verdicts.</summary>
     public const int FollowedMax = 8;
 
+    // The newest failed stories stay, since the user has yet to replay or export them. So do
+    // the stories before the newest one, since its export may repeat their failures.
+    private const int FailedMax = 50;
+    private const int BeforeFailedMax = 100;
+
     public List<StoryDraft> All { get; } = [];
 
     public List<StoryDraft> OfActions { get; } = [];
@@ -126,10 +131,7 @@ internal sealed class KeptStories
 
         if (All.Count > StoriesMax)
         {
-            // A part of the configuration has no other story for its next failure.
-            var over = All.Find(old => old.Head.Source != StorySource.Configuration
-                || old.Cause.FindLasting() is null);
-            Drop(over is null || over == story ? All[0] : over);
+            Drop(FindOldestToDrop(story));
         }
     }
 
@@ -171,6 +173,19 @@ internal sealed class KeptStories
 
         Drop(story);
         return earlier;
+    }
+
+    private StoryDraft FindOldestToDrop(StoryDraft newest)
+    {
+        var failed = All.FindAll(story => story.HasFailed);
+        var before = failed is [.., var last] ? All.TakeWhile(story => story != last) : [];
+        HashSet<StoryDraft> needed =
+            [newest, .. failed.TakeLast(FailedMax), .. before.TakeLast(BeforeFailedMax)];
+        return All.Find(old => !needed.Contains(old) && !IsLasting(old)) ?? All[0];
+
+        // A part of the configuration has no other story for its next failure.
+        static bool IsLasting(StoryDraft story) =>
+            story.Head.Source == StorySource.Configuration && story.Cause.FindLasting() is not null;
     }
 
     private void Drop(StoryDraft story)

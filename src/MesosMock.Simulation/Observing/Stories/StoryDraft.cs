@@ -10,9 +10,6 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     // A snapshot has at most this many names of a problem's tasks.
     private const int NamesMax = 20;
 
-    // A test is compared with at most this many failures of one story.
-    private const int ToldMax = 256;
-
     // Further related actions, such as each time step during a long pause, are left out of the test
     // exported from the story.
     private const int RelatedMax = 1_000;
@@ -52,6 +49,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     public StoryEnd End { get; } = new(head.Time, cause, simulator);
 
     public StoryHits Hits { get; } = new(simulator);
+
+    public ToldOfStory Told { get; } = new();
 
     public HitFrameworks Frameworks { get; } = new(simulator);
 
@@ -479,7 +478,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Work = _hasGrown && _work is not null && End.Problem?.Damage != Damage.Twice
                 ? _work with { MayGrow = true }
                 : _work,
-            Told = [.. simulator.Observers.Stories.Told.Of(head.Sequence).TakeLast(ToldMax)],
+            Told = [.. Told.Newest],
             HasMoreHits = Hits.IsPartial,
             JobsBefore = _jobsBefore.GetValueOrDefault(),
             HasRepeatedJobs = _hasRepeatedJobs,

@@ -42,6 +42,8 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public ToldFailures Told { get; } = new(simulator);
 
+    public ActionLog Actions => field ??= new(_stories.All, simulator);
+
     public FailureReach Reach => field ??= new(Causes, judges, simulator);
 
     public bool IsEmpty => _stories.OfActions.Count == 0;
@@ -237,6 +239,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <param name="repaired">The stories of which the action is a step.</param>
     public void AfterAction(ParsedAction action, ActionResult? result, List<StoryDraft> repaired)
     {
+        Actions.AfterAction(action.Action.Info, result);
         var entries = _entriesOfRunningAction;
         _entriesOfRunningAction = null;
         if (entries is null || result is null)

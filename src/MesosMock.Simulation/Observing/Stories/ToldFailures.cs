@@ -16,6 +16,27 @@ internal sealed record ToldFailure(
     public required string Agent { get; init; }
 }
 
+/// <summary>The failures that one story has caused. Later stories do not push them out.</summary>
+internal sealed class ToldOfStory
+{
+    // A test is compared with at most this many failures of one story.
+    private const int CountMax = 256;
+
+    private readonly Queue<ToldFailure> _failures = [];
+
+    /// <summary>The oldest comes first.</summary>
+    public IEnumerable<ToldFailure> Newest => _failures;
+
+    public void Add(ToldFailure failure)
+    {
+        _failures.Enqueue(failure);
+        if (_failures.Count > CountMax)
+        {
+            _failures.Dequeue();
+        }
+    }
+}
+
 /// <summary>The newest failures that frameworks were told of, by which a test is compared with the
 /// story that it repeats.</summary>
 internal sealed class ToldFailures(Simulator simulator)
@@ -24,10 +45,6 @@ internal sealed class ToldFailures(Simulator simulator)
 
     // A resent update is no further failure, but a task that has the id of an older one may be.
     private readonly LinkedDictionary<(ToldFailure, Instant LaunchedAt), Item> _items = new();
-
-    /// <summary>The failures that a story has caused, the oldest first.</summary>
-    public IEnumerable<ToldFailure> Of(long story) =>
-        _items.Where(item => item.Story == story).Select(item => item.Failure);
 
     /// <summary>The failures after a journal entry, whatever has caused them.</summary>
     public IEnumerable<ToldFailure> After(long entry) =>
@@ -70,7 +87,11 @@ internal sealed class ToldFailures(Simulator simulator)
             Agent = SelectorMatcher.ShortIdOf(task.Agent),
         };
         var key = (failure, task.LaunchedAt);
-        _items.TryAdd(key, new(failure, task.LaunchedAt, entry.Sequence, cause?.Head.Sequence));
+        if (_items.TryAdd(key, new(failure, task.LaunchedAt, entry.Sequence)))
+        {
+            cause?.Told.Add(failure);
+        }
+
         if (_items.Count > CountMax && _items.First is { } oldest)
         {
             _items.Remove((oldest.Failure, oldest.LaunchedAt));
@@ -100,5 +121,5 @@ internal sealed class ToldFailures(Simulator simulator)
             : null;
     }
 
-    private sealed record Item(ToldFailure Failure, Instant LaunchedAt, long Entry, long? Story);
+    private sealed record Item(ToldFailure Failure, Instant LaunchedAt, long Entry);
 }

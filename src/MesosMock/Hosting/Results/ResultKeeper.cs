@@ -3,11 +3,8 @@ namespace MesosMock.Hosting;
 /// <summary>A cluster whose results are kept, in this process or in another.</summary>
 /// <param name="ReadAsync">Reads the results at little cost; null if there are none yet.</param>
 /// <param name="TakeViewAsync">Takes a snapshot with the timeline.</param>
-/// <param name="Journal">The cluster's journal.</param>
 internal sealed record ResultSource(
-    Func<Task<ClusterResults?>> ReadAsync,
-    Func<Task<ClusterView?>> TakeViewAsync,
-    IClusterJournal Journal);
+    Func<Task<ClusterResults?>> ReadAsync, Func<Task<ClusterView?>> TakeViewAsync);
 
 /// <summary>Collects the results of a run while it goes on, and keeps the page of <c>--html</c> up
 /// to date, so that a killed run leaves what it had found.</summary>
@@ -102,7 +99,7 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         // A remote mock may have started a fresh cluster in between.
         if (await source.TakeViewAsync() is { } view && view.StartedAt == cluster.StartedAt)
         {
-            UpdatePage(view, source.Journal, isLast);
+            UpdatePage(view, isLast);
         }
 
         if (isLast || !_writing.IsCompleted)
@@ -138,11 +135,11 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         }
     }
 
-    private void UpdatePage(ClusterView view, IClusterJournal journal, bool isLast)
+    private void UpdatePage(ClusterView view, bool isLast)
     {
         try
         {
-            Page.Update(view, journal, isLast);
+            Page.Update(view, isLast);
         }
         catch (Exception error)
         {

@@ -39,9 +39,8 @@ internal sealed class ResultsPage(RunResults results)
 
     /// <summary>Takes what the page needs of the newest cluster.</summary>
     /// <param name="view">The snapshot that the results were last updated from.</param>
-    /// <param name="journal">The cluster's journal.</param>
     /// <param name="isLast">Whether the cluster is about to end.</param>
-    public void Update(ClusterView view, IClusterJournal journal, bool isLast)
+    public void Update(ClusterView view, bool isLast)
     {
         var timeline = view.Timeline ?? Timeline.Empty;
         _timelines[results.Clusters] = timeline.Crop(new TimeWindow(0, timeline.Seconds));
@@ -57,13 +56,13 @@ internal sealed class ResultsPage(RunResults results)
         _facts = $"Seed {view.Options.Seed}{command}{expects}";
         foreach (var result in results.Current.Where(result => result.HasGoneWrong))
         {
-            // An export reads the whole journal, so an open story is exported only once more, when
-            // its cluster ends.
+            // An export reads all tasks, so an open story is exported only once more, when its
+            // cluster ends.
             var kept = result.Evidence;
             var endedAt = result.Story?.EndedAt;
             if (kept?.Verdict != result.Verdict || (isLast && result.Verdict == Verdict.Open))
             {
-                var scenario = Export(result, view, journal);
+                var scenario = Export(result, view);
                 kept = (kept ?? new(result.Verdict, scenario)) with
                 {
                     Verdict = result.Verdict,
@@ -157,10 +156,10 @@ internal sealed class ResultsPage(RunResults results)
         };
     }
 
-    private HtmlScenario Export(RunResult result, ClusterView view, IClusterJournal journal)
+    private HtmlScenario Export(RunResult result, ClusterView view)
     {
         var file = $"failure-{results.Clusters}-{result.Exported}.toml";
-        var source = new ScenarioSource(file, view, journal, Marked: new HashSet<long>())
+        var source = new ScenarioSource(file, view, Marked: new HashSet<long>())
         {
             Story = result.Exported,
         };

@@ -89,7 +89,7 @@ internal static class RemoteConsole
     private static ResultSource SourceOf(RemoteCluster cluster)
     {
         return new(
-            () => Task.FromResult(Read()), () => Task.FromResult(cluster.Newest), cluster.Journal);
+            () => Task.FromResult(Read()), () => Task.FromResult(cluster.Newest));
 
         ClusterResults? Read() => cluster.Newest is { } view
             ? new(view.StartedAt, view.Stories, cluster.Checks.Runs, view.Lint)

@@ -42,7 +42,7 @@ internal sealed class WarmUp
         new WarmUp(cluster).DropTask();
 
         var view = cluster.ViewForConsole();
-        var source = new ScenarioSource(Path: "", view, journal, Marked: new HashSet<long>())
+        var source = new ScenarioSource(Path: "", view, Marked: new HashSet<long>())
         {
             Story = view.Stories[^1].Sequence,
         };
