@@ -92,12 +92,6 @@ internal sealed class MasterServer : IAsyncDisposable
     /// <summary>The linter's findings at the time <see cref="StopAsync"/> was called.</summary>
     public LintView Findings { get; private set; } = LintView.Off;
 
-    /// <summary>
-    /// Whether the record or the journal's file could not be written completely, as on a full disk.
-    /// Read it after <see cref="DisposeAsync"/>.
-    /// </summary>
-    public bool HasBrokenFiles => _log?.IsBroken == true || _services.Journal.IsFileBroken;
-
     /// <summary>Whether other computers can use the control API without a token.</summary>
     public bool IsControlOpen { get; private set; }
 
@@ -224,14 +218,14 @@ internal sealed class MasterServer : IAsyncDisposable
         var journalFile = _services.Journal.HandOverFile();
 
         // The log has said already where a broken file ends.
-        string?[] records =
-        [
-            _log is { IsBroken: true } ? null : given.RecordFile,
-            _services.Journal.IsFileBroken ? null : ofJournal,
-        ];
-        foreach (var record in records.OfType<string>())
+        (RunFile, string?)[] records =
+            [(RunFile.Record, given.RecordFile), (RunFile.Journal, ofJournal)];
+        foreach (var (file, path) in records)
         {
-            _services.Logger.RecordIsComplete(record, last);
+            if (path is not null && !_services.WriteFailures.Has(file, path))
+            {
+                _services.Logger.RecordIsComplete(path, last);
+            }
         }
 
         return given with
@@ -427,9 +421,10 @@ internal sealed class MasterServer : IAsyncDisposable
         var hub = new StreamHub(logger);
         var notes = new RequestNotes(hub, logger, time);
         var clock = new SimulationClock(time, start, options.Speed);
-        var log = opened.Add(CommandLog.Create(options, start, logger));
+        var failures = options.WriteFailures ?? new() { Logger = logger };
+        var log = opened.Add(CommandLog.Create(options, start, failures));
         var journal = opened.Add(new JournalStore(
-            options.JournalEntriesMax, options.JournalFile, time, logger.JournalFileEnded)
+            options.JournalEntriesMax, options.JournalFile, time, failures.Add)
         {
             InheritedFile = options.Predecessor?.JournalFile,
         });
@@ -438,16 +433,16 @@ internal sealed class MasterServer : IAsyncDisposable
         var agents = options.Cluster.AgentPort is null ? null : new AgentListeners(logger);
         opened.Add(agents);
         var realTime = cluster.Simulator.Observers.RealTime;
-        var isSystemClock = time == TimeProvider.System;
         var lint = options.Lint.IsEnabled
             ? new LintDriver(cluster.StartLinter(options.Lint), hub, realTime, logger)
             : null;
         var loop = new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
             Notes = notes,
+            WriteFailures = failures,
             Agents = agents,
             Processes = processes,
-            RealTime = new RealTimeDriver(realTime, time, detectsStalls: isSystemClock),
+            RealTime = new(realTime, time, detectsStalls: time == TimeProvider.System),
             Lint = lint,
             Client = new ClientDriver(cluster.Simulator.Observers.ManualStops, realTime),
             Scheduler = options.Scheduler is { } scheduler
@@ -470,6 +465,7 @@ internal sealed class MasterServer : IAsyncDisposable
             Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
             Journal = journal,
             Notes = notes,
+            WriteFailures = failures,
             Waits = waits,
             Stopping = stopping,
             Options = options,

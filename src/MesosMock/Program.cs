@@ -40,7 +40,14 @@ var running = standIn?.RunAsync(context, stopping)
     ?? CommandLineProgram.InvokeAsync(args, context, stopping);
 
 // Not an async Main: nothing else needs this thread, and the program starts faster.
-return running.GetAwaiter().GetResult();
+var exitCode = running.GetAwaiter().GetResult();
+if (StandardStream.FindLoss(output) is { } loss)
+{
+    errors.WriteLine($"{CommandLineProgram.Name}: {loss}");
+    return exitCode == ExitCodes.Good ? ExitCodes.Usage : exitCode;
+}
+
+return exitCode;
 
 /// <summary>Without this declaration, a generator of ASP.NET Core makes the class public.</summary>
 internal sealed partial class Program;

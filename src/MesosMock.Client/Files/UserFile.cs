@@ -8,6 +8,19 @@ namespace MesosMock.Client.Files;
 /// </remarks>
 internal static class UserFile
 {
+    // A file system may keep a file of less than a block beside its name, even when it is full.
+    private const int BlockBytes = 4096;
+
+    /// <summary>Why a write has failed, without the path that .NET adds to the system's words, as
+    /// in <c>No space left on device : '/tmp/record'</c>.</summary>
+    public static string CauseOf(Exception error) => error switch
+    {
+        ArgumentOutOfRangeException or { InnerException: ArgumentOutOfRangeException } =>
+            "File too large",
+        UnauthorizedAccessException => "permission denied",
+        _ => error.Message.Split(" : '")[0].TrimEnd('.'),
+    };
+
     /// <summary>Why a path cannot take an output; null if it can. Leaves no file behind.</summary>
     public static string? FindProblem(string path, OutputKind kind)
     {
@@ -83,16 +96,32 @@ internal static class UserFile
 
         try
         {
-            var probe = Path.Combine(present, Path.GetRandomFileName());
-            var options = OptionsOf(FileMode.CreateNew, permissions: null);
-            options.Options = FileOptions.DeleteOnClose;
-            new FileStream(probe, options).Dispose();
+            CreateProbe(present).Dispose();
             return null;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // A later write would fail in the same way.
             return error is IOException ? "no file can be created there" : "permission denied";
+        }
+    }
+
+    /// <summary>Tests that a new file beside a path can take data, since a full disk still takes an
+    /// empty file. Leaves no file behind.</summary>
+    /// <exception cref="IOException">The folder takes no file, or no data.</exception>
+    public static void ThrowIfFull(string path)
+    {
+        var folder = Path.GetDirectoryName(Path.GetFullPath(path)) ?? ".";
+        try
+        {
+            using var probe = CreateProbe(folder);
+            probe.Write(new byte[BlockBytes]);
+            probe.Flush(flushToDisk: true);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException
+            or ArgumentOutOfRangeException)
+        {
+            throw new IOException(CauseOf(error), error);
         }
     }
 
@@ -123,19 +152,26 @@ internal static class UserFile
 
     /// <summary>Writes a file whose loss must not end the run.</summary>
     /// <returns>Why the file could not be written; null if it was written.</returns>
-    public static string? WriteReport(string path, OutputKind kind, Action<Stream> write)
+    public static string? WriteReport(string path, OutputKind kind, Action<Stream> write) =>
+        TryWrite(path, kind, write, out var cause) ? null : $"{path}: cannot be written: {cause}";
+
+    /// <summary>Does what <see cref="WriteReport"/> does, and gives only the cause.</summary>
+    public static bool TryWrite(
+        string path, OutputKind kind, Action<Stream> write, out string cause)
     {
+        cause = "";
         try
         {
             using var content = new MemoryStream();
             write(content);
             Write(path, kind, content.ToArray());
-            return null;
+            return true;
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
             // The terminal shows the report, and the other files may still be written.
-            return $"{path}: cannot be written: {error.Message}";
+            cause = CauseOf(error);
+            return false;
         }
     }
 
@@ -219,6 +255,13 @@ internal static class UserFile
         }
 
         return options;
+    }
+
+    private static FileStream CreateProbe(string folder)
+    {
+        var options = OptionsOf(FileMode.CreateNew, permissions: null);
+        options.Options = FileOptions.DeleteOnClose;
+        return new(Path.Combine(folder, Path.GetRandomFileName()), options);
     }
 
     private static bool CanWriteInPlace(string path)

@@ -82,6 +82,10 @@ internal sealed class ConsoleContext(TimeProvider time)
     /// <summary>The newest snapshot; null before the first one.</summary>
     public ClusterView? View { get; set; }
 
+    /// <summary>The files that the mock or this console could not write.</summary>
+    public IReadOnlyList<WriteFailure> WriteFailures =>
+        [.. View?.WriteFailures ?? [], .. Facts.ListOwnWriteFailures()];
+
     public ChaosRequest? LastRequest { get; set; }
 
     /// <summary>Text to show in front of the next action's result; may be empty.</summary>

@@ -25,7 +25,7 @@ internal static class ConsoleFiles
             or ArgumentException or NotSupportedException)
         {
             // Only report the write error, since the user can choose another file.
-            app.Context.Refuse(error.Message);
+            app.Context.Refuse($"{write.Path} cannot be written: {UserFile.CauseOf(error)}");
         }
     }
 
@@ -56,8 +56,7 @@ internal static class ConsoleFiles
             or ArgumentException or NotSupportedException)
         {
             // Only report the write error, since the user can choose another file.
-            var cause = error is UnauthorizedAccessException ? "permission denied" : error.Message;
-            problem = $"{source.Path} cannot be written: {cause}";
+            problem = $"{source.Path} cannot be written: {UserFile.CauseOf(error)}";
         }
 
         app.Context.Refuse(problem);

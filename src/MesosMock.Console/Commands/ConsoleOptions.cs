@@ -22,8 +22,10 @@ internal sealed record ConsoleOptions
     /// <summary>Reloads the current theme if its file has changed; null if not.</summary>
     public Func<(Theme? Theme, string Problem)?> ReloadTheme { get; init; } = () => null;
 
-    /// <summary>Copies text to the clipboard and returns where it went.</summary>
-    public Func<string, string> Copy { get; init; } = _ => "no clipboard";
+    /// <summary>Copies text to the clipboard and returns where it went, or why it went nowhere.
+    /// </summary>
+    public Func<string, (string? Place, string Problem)> Copy { get; init; } =
+        _ => (null, "there is no clipboard");
 
     /// <summary>Makes the text of a scenario file, or returns why there is none.</summary>
     public Func<ScenarioSource, (ScenarioText? Scenario, string Problem)> Export { get; init; } =
@@ -40,6 +42,9 @@ internal sealed record ConsoleFacts
     /// <summary>Whether the mock runs in another process and keeps running when the console
     /// closes.</summary>
     public bool IsRemote { get; init; }
+
+    /// <summary>Lists the files that a remote console's own process could not write.</summary>
+    public Func<IReadOnlyList<WriteFailure>> ListOwnWriteFailures { get; init; } = () => [];
 
     /// <summary>The hosts by which a container or another computer reaches the mock: none if it
     /// listens only on loopback, and null if that is not known.</summary>

@@ -94,10 +94,13 @@ internal static class StatusLine
 
     private static List<Part> PartsOf(ConsoleContext context, int namedRatios, bool namesFaults)
     {
+        // The address gives way to the key that explains a write failure.
+        Part[] notice = [.. WriteFailuresOf(context)];
         List<Part> parts =
         [
             new(Rank: 6, ToneText.Of(Tone.Title, "MesosMock")),
-            ConnectionOf(context.Sources),
+            ConnectionOf(context.Sources, urlRank: notice is [] ? 1 : 2),
+            .. notice,
         ];
         if (context.Sources.Problem.Length > 0 || context.View is not { } view)
         {
@@ -137,7 +140,7 @@ internal static class StatusLine
         return parts;
     }
 
-    private static Part ConnectionOf(ConsoleSources sources)
+    private static Part ConnectionOf(ConsoleSources sources, int urlRank)
     {
         if (sources.Url.Length == 0)
         {
@@ -149,7 +152,25 @@ internal static class StatusLine
             return new Part(Essential, ToneText.Of(Tone.Failed, sources.Problem));
         }
 
-        return new Part(Rank: 1, ToneText.Of(Tone.Accent, sources.Url));
+        return new Part(urlRank, ToneText.Of(Tone.Accent, sources.Url));
+    }
+
+    /// <summary>The notice comes before all that may be cut, and is never dropped.</summary>
+    private static IEnumerable<Part> WriteFailuresOf(ConsoleContext context)
+    {
+        if (context.WriteFailures is not [_, ..] failures)
+        {
+            yield break;
+        }
+
+        yield return new Part(Essential, Notice(isBrief: false)) { Brief = Notice(isBrief: true) };
+        if (context.FindKey(GlobalKeys.ActiveChanges, context.Everywhere) is { } key)
+        {
+            yield return new Part(Rank: 1, ToneText.Of(Tone.Failed, $"press {key} for the cause"));
+        }
+
+        ToneText Notice(bool isBrief) => new TextLine().In(Tone.Failed, RowLook.Alarm)
+            .Add($" {WriteFailureNotice.Summarize(failures, isBrief)} ").Finish();
     }
 
     private static string CountsOf(ClusterView view)

@@ -532,12 +532,20 @@ internal sealed class ConsoleHost : IDisposable
 
     private void Copy(string text)
     {
-        if (ClipboardSequence.Find(text) is { } sequence)
+        var sequence = ClipboardSequence.Find(text);
+        if (sequence is not null)
         {
             _gui?.Driver?.WriteRaw(sequence);
         }
 
-        var place = _options.Copy(text);
+        var (place, problem) = _options.Copy(text);
+        if (place is null)
+        {
+            var outcome = sequence is null ? "not copied" : "copied only if the terminal allows it";
+            _app.Context.Refuse($"{outcome}: {problem}");
+            return;
+        }
+
         var start = text[..Math.Min(text.Length, CopiedShownMax)];
         var line = start.Split('\n')[0];
         if (line.Length < text.Length)

@@ -20,27 +20,30 @@ internal sealed class LineFile : IDisposable
 
     private readonly ArrayBufferWriter<byte> _waiting = new();
     private readonly Stream _file;
-    private readonly Action<string> _warn;
+    private readonly Action<Exception> _report;
     private bool _isClosed;
     private bool _keepsOldContent;
 
     /// <summary>Opens a record with <see cref="FileMode.Create"/>, and otherwise a journal. A
     /// record's lines are buffered, and its old content stays until <see cref="Replace"/>.
     /// </summary>
+    /// <param name="path">The file.</param>
+    /// <param name="mode">How the file is opened.</param>
+    /// <param name="report">Gets the failure that ends the file.</param>
     /// <exception cref="IOException">The file is of another kind, or cannot be opened.</exception>
     /// <exception cref="UnauthorizedAccessException">Access to the file is denied.</exception>
-    public LineFile(string path, FileMode mode, Action<string> warn)
-        : this(Open(path, mode), reason => warn(FormatError(reason, path)))
+    public LineFile(string path, FileMode mode, Action<WriteFailure> report)
+        : this(Open(path, mode), error => report(Describe(path, mode, error)))
     {
         _keepsOldContent = mode == FileMode.Create && !StreamPaths.IsStream(path)
             && _file is { CanSeek: true, Length: > 0 };
     }
 
     /// <summary>Writes to a stream, and takes ownership of it.</summary>
-    public LineFile(Stream file, Action<string> warn)
+    public LineFile(Stream file, Action<Exception> report)
     {
         _file = file;
-        _warn = warn;
+        _report = report;
     }
 
     /// <summary>Whether a write failed; nothing more is written then.</summary>
@@ -102,7 +105,7 @@ internal sealed class LineFile : IDisposable
             // .NET throws ArgumentOutOfRangeException for a file above its size limit.
             IsBroken = true;
             Truncate(oldLength);
-            _warn(error.Message);
+            _report(error);
         }
 
         _waiting.ResetWrittenCount();
@@ -221,11 +224,9 @@ internal sealed class LineFile : IDisposable
         return file.ReadByte() == '\n';
     }
 
-    private static string FormatError(string reason, string path)
+    private static WriteFailure Describe(string path, FileMode mode, Exception error)
     {
-        // .NET's message ends with the path: "No space left on device : '/tmp/record'".
-        var pathSuffix = $" : '{Path.GetFullPath(path)}'";
-        var cause = reason.Replace(pathSuffix, "", StringComparison.Ordinal).TrimEnd('.');
-        return $"{path}: {cause}";
+        var file = mode == FileMode.Create ? RunFile.Record : RunFile.Journal;
+        return new(file, path, UserFile.CauseOf(error));
     }
 }

@@ -63,8 +63,8 @@ internal static partial class ServerLog
     public static partial void FaultHappened(
         this ILogger logger, int rule, string id, FaultMoment moment, string subject);
 
-    [LoggerMessage(15, LogLevel.Error, "The command log ends here: {Reason}")]
-    public static partial void RecordEnded(this ILogger logger, string reason);
+    [LoggerMessage(15, LogLevel.Error, "{Failure}")]
+    public static partial void WriteFailed(this ILogger logger, string failure);
 
     [LoggerMessage(
         60,
@@ -84,12 +84,6 @@ internal static partial class ServerLog
         "{Method} {Path} is answered 413: its body is longer than [master] max_body_bytes = {Max}")]
     public static partial void BodyTooLong(
         this ILogger logger, string method, string path, long max);
-
-    [LoggerMessage(
-        16,
-        LogLevel.Warning,
-        "The journal's file ends here, the run goes on without it: {Reason}")]
-    public static partial void JournalFileEnded(this ILogger logger, string reason);
 
     [LoggerMessage(
         20, LogLevel.Error, "Agent {Id} cannot listen on {Ip}:{Port}: {Reason}; see agent_port")]

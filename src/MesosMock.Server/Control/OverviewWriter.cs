@@ -71,6 +71,7 @@ internal sealed class OverviewWriter(
         json.WriteString("seed"u8, view.Options.Seed.ToString(CultureInfo.InvariantCulture));
         json.WriteBoolean("read_only"u8, services.Options.IsControlReadOnly);
         json.WriteBoolean("has_leader"u8, view.HasLeader);
+        json.WriteObjects("write_failures", services.WriteFailures.All, Write);
         var state = new StateWriter(view, json, offset: 0, limit: WaitsMax)
         {
             IsForOwner = IsForOwner,
@@ -147,6 +148,12 @@ internal sealed class OverviewWriter(
 
     /// <summary>Shortens a text, since frameworks choose names of any length.</summary>
     private static string Clip(string text) => TextLengths.Clip(text, CharactersMax);
+
+    private void Write(WriteFailure failure)
+    {
+        var shown = IsForOwner() ? failure : failure.WithoutPrivateParts();
+        json.WriteString("text"u8, shown.Text);
+    }
 
     /// <summary>Without PARTITION_AWARE, unreachable tasks are TASK_LOST, and count as
     /// ended.</summary>

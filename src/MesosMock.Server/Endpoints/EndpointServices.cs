@@ -47,6 +47,8 @@ internal sealed record EndpointServices
 
     public required RequestNotes Notes { get; init; }
 
+    public WriteFailures WriteFailures { get; init; } = new();
+
     public required PendingWaits Waits { get; init; }
 
     public required CancellationToken Stopping { get; init; }

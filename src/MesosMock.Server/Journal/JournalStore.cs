@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Runtime.InteropServices;
 using System.Text.Json;
+using MesosMock.Client.Files;
 
 namespace MesosMock.Server.Journal;
 
@@ -14,7 +15,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
     private readonly Lock _lock = new();
     private readonly int _entriesMax;
-    private readonly Action<string> _warn;
+    private readonly Action<WriteFailure> _report;
     private readonly ITimer _flushes;
     private readonly List<JournalEntry> _entries = [];
     private readonly LargeEntries _large;
@@ -23,7 +24,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
     private LineFile? _file;
     private LineFile? _record;
-    private bool _hasBrokenRecord;
+    private WriteFailure? _recordFailure;
     private bool _isClosed;
     private TaskCompletionSource? _entryAdded;
     private int _oldestIndex;
@@ -32,16 +33,15 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     /// <param name="entriesMax">Entries that are kept; older ones are dropped.</param>
     /// <param name="path">File that entries are appended to; null for none.</param>
     /// <param name="time">Real time.</param>
-    /// <param name="warn">Receives one line when a file cannot be written any more; null for
-    /// none.</param>
+    /// <param name="report">Gets the failure that ends a file; null for none.</param>
     /// <exception cref="IOException">The file cannot be written.</exception>
     public JournalStore(
-        int entriesMax, string? path, TimeProvider time, Action<string>? warn = null)
+        int entriesMax, string? path, TimeProvider time, Action<WriteFailure>? report = null)
     {
         _entriesMax = entriesMax;
         _large = new(_entries, IndexOf);
         _json = new(_line, JournalJson.Options);
-        _warn = warn ?? (_ => { });
+        _report = report ?? (_ => { });
         _flushes = time.CreateTimer(_ => Flush(), null, FlushInterval, FlushInterval);
         if (path is null)
         {
@@ -50,7 +50,7 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
         try
         {
-            _file = new LineFile(path, FileMode.Append, _warn);
+            _file = new LineFile(path, FileMode.Append, _report);
         }
         catch (Exception error) when (error is UnauthorizedAccessException or IOException)
         {
@@ -76,10 +76,6 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
     /// <summary>The sequence number of the newest action entry in the journal; 0 if there is
     /// none.</summary>
     public long LastAction { get; private set; }
-
-    /// <summary>Whether the journal's file or a journal recording could not be written
-    /// completely.</summary>
-    public bool IsFileBroken => _hasBrokenRecord || _file?.IsBroken == true;
 
     public void Add(in JournalEntry entry)
     {
@@ -164,19 +160,24 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
     /// <summary>Starts a journal recording: writes new entries to another file, too.</summary>
     /// <param name="path">The file; it must not exist.</param>
-    /// <returns>False if there is a record already.</returns>
-    /// <exception cref="IOException">The file cannot be created.</exception>
+    /// <returns>False if a record is being written already.</returns>
+    /// <exception cref="IOException">The file cannot be created, or the disk is full.</exception>
     public bool TryBeginRecord(string path)
     {
         lock (_lock)
         {
-            if (_record is not null)
+            if (_record is { IsBroken: false })
             {
                 return false;
             }
 
+            UserFile.ThrowIfFull(path);
+
             // The file name may come over the network, so an existing file is never overwritten.
-            _record = new LineFile(path, FileMode.CreateNew, _warn);
+            var record = new LineFile(path, FileMode.CreateNew, OnRecordFailed);
+            _record?.Dispose();
+            _record = record;
+            _recordFailure = null;
             return true;
         }
     }
@@ -195,10 +196,9 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
 
             _record = null;
             record.Dispose();
-            if (record.IsBroken)
+            if (_recordFailure is { } failure)
             {
-                _hasBrokenRecord = true;
-                throw new IOException("the record could not be written to its end");
+                throw new IOException(failure.Text);
             }
 
             return true;
@@ -215,7 +215,6 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             _file = null;
             file?.Flush();
             _record?.Dispose();
-            _hasBrokenRecord |= _record is { IsBroken: true };
             _record = null;
             return file;
         }
@@ -227,11 +226,6 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         lock (_lock)
         {
             _record?.Dispose();
-            if (_record is { IsBroken: true })
-            {
-                _hasBrokenRecord = true;
-            }
-
             _file?.Dispose();
             _json.Dispose();
             _isClosed = true;
@@ -291,6 +285,12 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         _json.Flush();
         _file?.WriteLine(_line.WrittenSpan);
         _record?.WriteLine(_line.WrittenSpan);
+    }
+
+    private void OnRecordFailed(WriteFailure failure)
+    {
+        _recordFailure = failure;
+        _report(failure);
     }
 
     private void Flush()

@@ -119,6 +119,9 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>The notes that a console's snapshot gets; null for none.</summary>
     public RequestNotes? Notes { get; init; }
 
+    /// <summary>The failures that a console's snapshot gets; null for none.</summary>
+    public WriteFailures? WriteFailures { get; init; }
+
     /// <summary>The cluster's totals so far; only read them after the last command.</summary>
     public ClusterSummary Summary => _cluster.Summary;
 
@@ -194,6 +197,11 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
         await PrepareViewAsync().ConfigureAwait(false);
         var view =
             await ReadAsync(cluster => cluster.ViewForConsole(described)).ConfigureAwait(false);
+        if (WriteFailures?.All is [_, ..] failures)
+        {
+            view = view.WithWriteFailures(failures);
+        }
+
         return Notes?.Read(view.HasFramework) is [_, ..] notes ? view.With(notes) : view;
     }
 

@@ -36,7 +36,7 @@ internal sealed class FileEffects(
         {
             // A file error is reported to the user, and the mock keeps running.
             return effect is Effect.RecordJournal { FileName: { } name }
-                ? $"{name}: {error.Message}"
+                ? $"{name} cannot be written: {error.Message}"
                 : error.Message;
         }
     }

@@ -187,6 +187,10 @@ internal sealed record MasterServerOptions
     /// file.</summary>
     internal ServedLog? ServedLog { get; init; }
 
+    /// <summary>The run's list of the files that cannot be written; null if the server keeps its
+    /// own.</summary>
+    internal WriteFailures? WriteFailures { get; init; }
+
     /// <summary>Frameworks and tasks of an earlier master, in parts: they are already running when
     /// this master starts.</summary>
     /// <value>Default none.</value>

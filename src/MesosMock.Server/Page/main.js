@@ -148,6 +148,8 @@ function showLink(tone, text, notice) {
 function show() {
     if (!latest) return;
     setClass(byId("live"), isLive ? "" : "stale");
+    const failures = latest.write_failures.map(({ text }) => text[0].toUpperCase() + text.slice(1));
+    setText(byId("write-failures"), failures.join("\n"));
     showCluster(latest);
     showTimeline(latest);
     showRatios(latest);

@@ -44,6 +44,7 @@ interface Overview {
     seed: string;
     read_only: boolean;
     has_leader: boolean;
+    write_failures: { text: string }[];
     clock: { now: string; speed: number; paused: boolean };
     waits: Wait[];
     no_offers: Wait[];

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Text.Json;
-using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Server.Recording;
 
@@ -37,7 +36,8 @@ internal sealed class CommandLog : IDisposable
     /// <summary>Creates the command log if the options name a record file. The file's old content
     /// stays until <see cref="Begin"/>.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
-    public static CommandLog? Create(MasterServerOptions options, Instant start, ILogger logger)
+    public static CommandLog? Create(
+        MasterServerOptions options, Instant start, WriteFailures failures)
     {
         if (options.RecordFile is not { } path)
         {
@@ -46,7 +46,7 @@ internal sealed class CommandLog : IDisposable
 
         try
         {
-            var file = new LineFile(path, FileMode.Create, logger.RecordEnded);
+            var file = new LineFile(path, FileMode.Create, failures.Add);
             var log = new CommandLog(file) { _now = start };
             log.WriteHeader(options, start);
             return log;
@@ -57,9 +57,6 @@ internal sealed class CommandLog : IDisposable
             throw new IOException($"--record {path}: {ReasonOf(path, error)}", error);
         }
     }
-
-    /// <summary>Whether the file could not be written completely.</summary>
-    public bool IsBroken => _file.IsBroken;
 
     /// <summary>Replaces the old content of the record file, since the mock has started.</summary>
     public void Begin()

@@ -45,6 +45,12 @@ internal static class TrafficCopies
         Symptom = codec.Number(source?.Symptom),
     };
 
+    public static WriteFailure CopyWriteFailure(ViewCodec codec, WriteFailure? source)
+    {
+        var shown = codec.HidesPrivateParts ? source?.WithoutPrivateParts() : source;
+        return new(codec.Number(shown?.File), codec.Text(shown?.Path), codec.Text(shown?.Cause));
+    }
+
     public static HeldMessageView Of(ViewCodec codec, HeldMessageView? source) => new(
         codec.Number(source?.Number),
         new(codec.Name(source?.FrameworkId.Value)),

@@ -165,6 +165,9 @@ internal sealed partial class ClusterView
     /// </summary>
     internal IReadOnlyList<RequestNote> RequestNotes { get; private set; } = [];
 
+    /// <summary>The files that the server could not write, which it adds in the same way.</summary>
+    internal IReadOnlyList<WriteFailure> WriteFailures { get; private set; } = [];
+
     /// <summary>When the simulation began; a master failover does not change it.</summary>
     internal Instant StartedAt { get; }
 
@@ -327,6 +330,14 @@ internal sealed partial class ClusterView
     {
         var copy = (ClusterView)MemberwiseClone();
         copy.RequestNotes = notes;
+        return copy;
+    }
+
+    /// <summary>The same snapshot, with the files that the server could not write.</summary>
+    internal ClusterView WithWriteFailures(IReadOnlyList<WriteFailure> failures)
+    {
+        var copy = (ClusterView)MemberwiseClone();
+        copy.WriteFailures = failures;
         return copy;
     }
 

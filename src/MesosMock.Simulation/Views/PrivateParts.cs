@@ -25,6 +25,10 @@ internal static class PrivateParts
             Framework = process.Framework,
         };
 
+    /// <summary>The system's reason may quote the path, so it is private, too.</summary>
+    public static WriteFailure WithoutPrivateParts(this WriteFailure failure) =>
+        new(failure.File, TaskSecrets.Mask, OnlyOwnerMay("see the file and the cause"));
+
     public static bool HasPrivateParts(this ActionStory story) => story.Steps.Any(IsPrivate);
 
     public static ActionStory WithoutPrivateParts(this ActionStory story) =>

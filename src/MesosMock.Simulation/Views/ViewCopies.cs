@@ -53,6 +53,7 @@ internal sealed partial class ClusterView
         DebuggerStops = codec.List(source?.DebuggerStops, StoryCopies.CopyDebuggerStop);
         NextUndo = codec.PartOrNull(source?.NextUndo, CopyNextUndo);
         RequestNotes = codec.List(source?.RequestNotes, TrafficCopies.CopyRequestNote);
+        WriteFailures = codec.List(source?.WriteFailures, TrafficCopies.CopyWriteFailure);
         GivesUpAt = codec.NumberOrNull(source?.GivesUpAt);
         Refusals = codec.List(source?.Refusals, HealthCopies.CopyRefusal);
         Reconnects = codec.List(source?.Reconnects, StoryCopies.CopyReconnect);

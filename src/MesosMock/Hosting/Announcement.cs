@@ -85,7 +85,7 @@ internal sealed class Announcement(
     }
 
     /// <summary>Writes what <c>--port-file</c> and <c>--json</c> ask for.</summary>
-    /// <exception cref="IOException">The port file cannot be written.</exception>
+    /// <exception cref="IOException">The port file or the JSON cannot be written.</exception>
     public void WriteForScripts()
     {
         if (settings.PortFile is { } path)
@@ -97,6 +97,10 @@ internal sealed class Announcement(
         {
             using var output = StandardStream.Output();
             output.WriteLine(ToJson().ToJsonString());
+            if (StandardStream.FindLoss(output) is { } loss)
+            {
+                throw new IOException($"--json: {loss}");
+            }
         }
     }
 

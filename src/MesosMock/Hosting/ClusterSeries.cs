@@ -20,7 +20,6 @@ internal sealed class ClusterSeries(
 {
     private ClusterSummary? _earlierSummary;
     private IReadOnlyList<Finding> _findingsBeforeResets = [];
-    private bool _hadBrokenFiles;
 
     /// <summary>The totals of all clusters; only read them after the last command.</summary>
     public ClusterSummary Summary => RunSummary.Add(_earlierSummary, Current.Server.Summary);
@@ -30,9 +29,6 @@ internal sealed class ClusterSeries(
     /// <summary>The findings that decide the exit code; only read them after the last command. A
     /// replay takes the place of its cluster's findings, since it tests newer code.</summary>
     public LintView Findings => RunResults.Join(_findingsBeforeResets, Current.Server.Findings);
-
-    /// <inheritdoc cref="MasterServer.HasBrokenFiles"/>
-    public bool HasBrokenFiles => _hadBrokenFiles || Current.Server.HasBrokenFiles;
 
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
@@ -111,7 +107,6 @@ internal sealed class ClusterSeries(
         // The old cluster's timers run until it is disposed, so only its loop may read it.
         var summary = await old.Server.ReadAsync(cluster => cluster.Summary);
         _earlierSummary = RunSummary.Add(_earlierSummary, summary);
-        _hadBrokenFiles |= old.Server.HasBrokenFiles;
         if (replay is null)
         {
             _findingsBeforeResets =

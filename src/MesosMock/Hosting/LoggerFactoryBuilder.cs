@@ -1,5 +1,6 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Serilog;
 using Serilog.Core;
 using Serilog.Events;
@@ -29,14 +30,19 @@ internal static class LoggerFactoryBuilder
     /// <param name="console">
     /// Gets the entries instead of standard error while the console is open; null for none.
     /// </param>
+    /// <param name="failures">The run's list of unwritten files; null for a new one.</param>
     /// <returns>
     /// The loggers, to dispose at the end. Entries below the level are never formatted, because
     /// <see cref="Microsoft.Extensions.Logging.ILogger.IsEnabled"/> is false for them.
     /// </returns>
     /// <exception cref="IOException">The log file cannot be written.</exception>
     public static RunLoggers Create(
-        LogSettings settings, LoggingLevelSwitch level, ILogEventSink? console = null)
+        LogSettings settings,
+        LoggingLevelSwitch level,
+        ILogEventSink? console = null,
+        WriteFailures? failures = null)
     {
+        failures ??= new();
         var screen = new LoggerConfiguration()
             .WriteTo.Sink(console ?? CreateStandardError())
             .MinimumLevel.ControlledBy(level)
@@ -45,7 +51,7 @@ internal static class LoggerFactoryBuilder
             .CreateLogger();
         if (settings.File is not { } path)
         {
-            return new RunLoggers(logger: screen, screen, file: null);
+            return new RunLoggers(logger: screen, screen, failures);
         }
 
         var files = new LogFiles(path, TimeProvider.System);
@@ -54,7 +60,7 @@ internal static class LoggerFactoryBuilder
             throw new IOException($"[log] file {path}: {problem}");
         }
 
-        var watch = new LogFileWatch(screen, path);
+        var watch = new LogFileWatch(failures, path);
         var served = new ServedLog();
         var both = new LoggerConfiguration()
             .MinimumLevel.ControlledBy(level)
@@ -75,7 +81,7 @@ internal static class LoggerFactoryBuilder
                 watch)
             .WriteTo.Sink(files)
             .CreateLogger();
-        return new RunLoggers(both, screen, watch) { Served = served };
+        return new RunLoggers(both, screen, failures) { Served = served };
     }
 
     private static QueuedLogSink CreateStandardError() => new(new LoggerConfiguration()
@@ -93,15 +99,26 @@ internal static class LoggerFactoryBuilder
 }
 
 /// <summary>The loggers of a run. Errors in the log file do not stop them.</summary>
-internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? file) : ILoggerFactory
+internal sealed class RunLoggers : ILoggerFactory
 {
-    private readonly SerilogLoggerFactory _factory = new(logger, dispose: true);
+    private readonly SerilogLoggerFactory _factory;
+    private readonly Logger? _separateScreen;
+
+    /// <param name="logger">Gets all entries.</param>
+    /// <param name="screen">The logger of the screen, which may be the same.</param>
+    /// <param name="failures">Logs through these loggers, until they are disposed.</param>
+    public RunLoggers(Logger logger, Logger screen, WriteFailures failures)
+    {
+        _factory = new(logger, dispose: true);
+        _separateScreen = screen == logger ? null : screen;
+        Failures = failures;
+        failures.Logger = CreateLogger("MesosMock");
+    }
+
+    public WriteFailures Failures { get; }
 
     /// <summary>The log lines that Mesos's endpoints may serve; null without a log file.</summary>
     public ServedLog? Served { get; init; }
-
-    /// <summary>Whether writing to the log file has failed.</summary>
-    public bool HasBrokenFile => file is { IsBroken: true };
 
     public Microsoft.Extensions.Logging.ILogger CreateLogger(string categoryName) =>
         _factory.CreateLogger(categoryName);
@@ -110,21 +127,20 @@ internal sealed class RunLoggers(Logger logger, Logger screen, LogFileWatch? fil
 
     public void Dispose()
     {
+        Failures.Logger = NullLogger.Instance;
         try
         {
             _factory.Dispose();
         }
-        catch (IOException) when (HasBrokenFile)
+        catch (Exception error) when (error is IOException or ArgumentOutOfRangeException
+            && Failures.All.Any(failure => failure.File == RunFile.Log))
         {
             // Ignore the failed flush: the log file's write error was already reported.
         }
 
         // Dispose of the screen logger separately, since the main logger that writes to it does
         // not.
-        if (screen != logger)
-        {
-            screen.Dispose();
-        }
+        _separateScreen?.Dispose();
     }
 }
 
@@ -161,13 +177,9 @@ internal sealed class SafeProperties : ILogEventEnricher
     }
 }
 
-/// <summary>Reports the first write error of the log file in the log on the screen.</summary>
-internal sealed class LogFileWatch(Serilog.ILogger screen, string path) : ILoggingFailureListener
+/// <summary>Reports the write errors of the log file, which Serilog would hide.</summary>
+internal sealed class LogFileWatch(WriteFailures failures, string path) : ILoggingFailureListener
 {
-    private int _failures;
-
-    public bool IsBroken => _failures > 0;
-
     public void OnLoggingFailed(
         object sender,
         LoggingFailureKind kind,
@@ -175,13 +187,8 @@ internal sealed class LogFileWatch(Serilog.ILogger screen, string path) : ILoggi
         IReadOnlyCollection<LogEvent>? events,
         Exception? exception)
     {
-        if (Interlocked.Increment(ref _failures) == 1)
-        {
-            screen.Error(
-                "The log file {Path} cannot be written: {Reason}",
-                path,
-                exception?.Message ?? message);
-        }
+        var cause = exception is null ? message : UserFile.CauseOf(exception);
+        failures.Add(new(RunFile.Log, path, cause));
     }
 }
 

@@ -127,7 +127,7 @@ internal static class RunCommand
         using var hangUp = reloadsOnHangUp ? null : new HangUp(stop);
         var sink = console is null ? null : new ConsoleLogSink(console);
         var level = new LoggingLevelSwitch(LevelConvert.ToSerilogLevel(settings.Log.Level));
-        using var loggers = LoggerFactoryBuilder.Create(settings.Log, level, sink);
+        using var loggers = LoggerFactoryBuilder.Create(settings.Log, level, sink, keeper.Failures);
         SocketThreads.UseInlineCompletions();
         var time = TimeProvider.System;
         var saved = settings.File is { } path ? new SavedSettings(path) : null;
@@ -172,7 +172,7 @@ internal static class RunCommand
         // A warm-up that has failed costs only time, and must not cost the run its results.
         await warmUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var uptime = time.GetElapsedTime(start);
-        return Conclude(clusters, keeper, uptime, settings, loggers, hasConsole);
+        return Conclude(clusters, keeper, uptime, settings, hasConsole);
 
         void GoOnHeadless(Exception error)
         {
@@ -207,6 +207,7 @@ internal static class RunCommand
             SaveExpectation = saved is null ? null : saved.SaveExpectation,
             LogFile = settings.Log.File,
             ServedLog = loggers.Served,
+            WriteFailures = loggers.Failures,
             BeginsRecordLater = true,
             Differences = [.. Announcement.DescribeDifferences(settings)],
             Cluster = settings.Cluster with { ChangedKeys = ChangedKeys.Of(settings.Rows) },
@@ -250,7 +251,6 @@ internal static class RunCommand
         ResultKeeper keeper,
         TimeSpan uptime,
         Settings settings,
-        RunLoggers loggers,
         bool hasConsole)
     {
         var findings = clusters.Findings;
@@ -269,13 +269,13 @@ internal static class RunCommand
             summary += $"; lint: {lint.Summarize()}";
         }
 
-        var hasBrokenFile = clusters.HasBrokenFiles || loggers.HasBrokenFile;
+        var hasBrokenFile = keeper.Failures.All is not [];
         if (hasBrokenFile)
         {
-            summary += "; a file is incomplete, see the log";
+            summary += "; a file is incomplete";
         }
 
-        var hasOtherFailure = hasBrokenFile || failures is not [] || keeper.Problem is not null;
+        var hasOtherFailure = hasBrokenFile || failures is not [];
         var (exitCode, reason) = new RunExit(settings, hasConsole)
             .Decide(keeper.Results, clusters.Summary, hasOtherFailure);
         if (reason is not null)

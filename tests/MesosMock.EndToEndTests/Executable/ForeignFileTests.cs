@@ -95,7 +95,7 @@ public sealed class ForeignFileTests : IDisposable
         var (code, _, log) = await mock.StopAsync("TERM");
 
         Assert.Equal((1, Source, Source), (code, Read("page"), Read("port")));
-        Assert.Contains("page: cannot be written: the file is not an HTML report", log);
+        Assert.Contains("page cannot be written: the file is not an HTML report", log);
     }
 
     [LinuxTheory(Linux.Processes)]

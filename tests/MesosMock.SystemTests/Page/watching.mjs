@@ -24,6 +24,17 @@ test("it counts the jobs, and lists a lost one with its name as text", async (t)
     assert.deepEqual(page.errors, []);
 });
 
+test("it names a file that cannot be written, and the cause", async (t) => {
+    const mock = await startMock(t, `journal = { file = "/dev/full" }`);
+    const page = await open(t, mock.url);
+
+    await mock.act("agents add 1");
+
+    await sees(page, "#write-failures", "/dev/full has ended early: No space left on device");
+    await assertAccessible(page);
+    assert.deepEqual(page.errors, []);
+});
+
 test("it follows the cluster, is accessible, and asks no other address", async (t) => {
     const mock = await startMock(t, "", "9007199254740993");
     const page = await open(t, mock.url);

@@ -14,7 +14,7 @@ public sealed class RecordedNameTests
             "{\"format\":2,\"start\":0,\"cluster\":{}}\n" + released));
         using var reader = new RecordReader(source);
         using var copy = new MemoryStream();
-        using var log = new CommandLog(new LineFile(copy, Assert.Fail));
+        using var log = new CommandLog(new LineFile(copy, error => Assert.Fail(error.Message)));
 
         _ = reader.ReadHeader();
         while (reader.ReadLine() is { Command: { } command } line)

@@ -15,7 +15,7 @@ public sealed class BreakpointLoopTests
         var options = new MasterServerOptions { RecordFile = file.Path };
         var cluster = new Cluster(options.Cluster, default, new KeptJournal());
         var clock = new SimulationClock(time, default, 1);
-        using (var log = CommandLog.Create(options, default, NullLogger.Instance))
+        using (var log = CommandLog.Create(options, default, new()))
         {
             using var loop = new ClusterLoop(cluster, clock, new(NullLogger.Instance), new(), log);
             await loop.PostAsync(new Command.Act("break fault(agent.restart)"));

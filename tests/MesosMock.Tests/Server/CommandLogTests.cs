@@ -95,8 +95,7 @@ public sealed class CommandLogTests
     {
         using var temporary = new TemporaryFile();
         var path = temporary.Path;
-        using var log = CommandLog.Create(
-            new() { RecordFile = path }, default, NullLogger.Instance);
+        using var log = CommandLog.Create(new() { RecordFile = path }, default, new());
         using var loop = new ClusterLoop(
             new Cluster(new ClusterOptions(), default),
             new SimulationClock(new FakeTimeProvider(), default, 1),
@@ -117,14 +116,15 @@ public sealed class CommandLogTests
     [LinuxFact(Linux.Files)]
     public void A_full_disk_stops_the_recording_without_an_exception()
     {
-        var log = CommandLog.Create(
-            new() { RecordFile = "/dev/full" }, default, NullLogger.Instance);
+        var failures = new WriteFailures();
+        var log = CommandLog.Create(new() { RecordFile = "/dev/full" }, default, failures);
 
         log!.Write(default, new Command.Act("fault list"));
         log.Flush();
         log.Dispose();
 
-        Assert.True(log.IsBroken);
+        Assert.Equal(
+            [new(RunFile.Record, "/dev/full", "No space left on device")], failures.All);
     }
 
     [Fact]
@@ -141,7 +141,7 @@ public sealed class CommandLogTests
     private static JsonElement HeaderOf(ClusterOptions cluster)
     {
         using var file = new MemoryStream();
-        using var log = new CommandLog(new LineFile(file, Assert.Fail));
+        using var log = new CommandLog(new LineFile(file, error => Assert.Fail(error.Message)));
         log.WriteHeader(new MasterServerOptions { Cluster = cluster }, default(Instant));
         return JsonDocument.Parse(Encoding.UTF8.GetString(file.ToArray())).RootElement;
     }

@@ -127,7 +127,7 @@ public sealed class JournalStoreTests
     [LinuxFact(Linux.Files)]
     public void A_full_disk_is_reported_once_and_the_journal_continues_in_memory()
     {
-        var warnings = new List<string>();
+        var warnings = new List<WriteFailure>();
         using (var journal = new JournalStore(
             5_000, "/dev/full", TimeProvider.System, warnings.Add))
         {
@@ -137,13 +137,13 @@ public sealed class JournalStoreTests
         }
 
         var warning = Assert.Single(warnings);
-        Assert.StartsWith("/dev/full: No space left on device", warning);
+        Assert.Equal(new(RunFile.Journal, "/dev/full", "No space left on device"), warning);
     }
 
     [LinuxFact(Linux.Files)]
     public void A_journal_with_few_entries_reports_a_full_disk_when_its_file_is_closed()
     {
-        var warnings = new List<string>();
+        var warnings = new List<WriteFailure>();
         using (var journal = new JournalStore(10, "/dev/full", TimeProvider.System, warnings.Add))
         {
             Fill(journal, 3);
@@ -163,10 +163,10 @@ public sealed class JournalStoreTests
         }
 
         File.AppendAllText(path, "{\"se");
-        using (var journal = new JournalStore(10, path, TimeProvider.System))
+        using (var journal =
+            new JournalStore(10, path, TimeProvider.System, failure => Assert.Fail(failure.Text)))
         {
             Fill(journal, 1);
-            Assert.False(journal.IsFileBroken);
         }
 
         var lines = File.ReadAllLines(path);

@@ -10,7 +10,7 @@ public sealed class LineFileTests
     [InlineData(typeof(ArgumentOutOfRangeException))]
     public void A_full_disk_leaves_no_partial_line_in_a_file_and_is_reported_once(Type error)
     {
-        var warnings = new List<string>();
+        var warnings = new List<Exception>();
         using var disk = new SmallDisk(10, (Exception)Activator.CreateInstance(error, "full")!);
         var file = new LineFile(disk, warnings.Add);
 

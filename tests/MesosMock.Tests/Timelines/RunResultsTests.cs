@@ -171,6 +171,28 @@ public sealed class RunResultsTests
         }
     }
 
+    [Fact]
+    public async Task A_page_that_could_not_be_written_is_a_failure_until_the_next_try_succeeds()
+    {
+        using var folder = new TemporaryFolder();
+        var file = folder.PathOf("later/run.html");
+        var run = new HandRun(Bug.IgnoresFailed);
+        var keeper = new ResultKeeper(file, new FakeTimeProvider());
+        var results = new ClusterResults(run.Cluster.View.StartedAt, [], Checks: [], LintView.Off);
+        var source = new ResultSource(
+            () => Task.FromResult<ClusterResults?>(results),
+            () => Task.FromResult<ClusterView?>(run.Cluster.ViewForConsole()));
+        await keeper.UpdateAsync(source, isLast: false);
+        var failures = keeper.Failures.All;
+
+        Directory.CreateDirectory(folder.PathOf("later"));
+        await keeper.UpdateAsync(source, isLast: false);
+
+        Assert.Equal([new(RunFile.Report, file, "the folder does not exist")], failures);
+        Assert.Empty(keeper.Failures.All);
+        Assert.True(File.Exists(file));
+    }
+
     private void Update(HandRun run, int cluster = 1)
     {
         var view = run.Cluster.View;

@@ -7,7 +7,7 @@ internal sealed class Journey
     private readonly SnapshotReader _reader = new();
     private readonly List<byte> _rest = [];
 
-    public SnapshotWriter Writer { get; } = new();
+    public SnapshotWriter Writer { get; init; } = new();
 
     /// <summary>The serialized size of the last snapshot, in bytes.</summary>
     public int Bytes { get; private set; }

@@ -7,6 +7,7 @@ internal static class ActiveChangeMenu
     // The letters j and k move.
     private const string Letters = "abcdefghilmnopqrstuvwxyz";
     private const string Digits = "123456789";
+    private const char WriteFailuresDigit = '0';
 
     private static readonly (char Letter, string Verb)[] Verbs =
         [('h', "heal"), ('f', "fire"), ('a', "arm"), ('d', "disarm")];
@@ -23,7 +24,7 @@ internal static class ActiveChangeMenu
             .ToArray();
         if (changes.Count + faults.Length == 0)
         {
-            context.Notify("nothing is active: no outage, no fault and no ratio");
+            ShowNothingActive(context);
             return;
         }
 
@@ -46,11 +47,35 @@ internal static class ActiveChangeMenu
             [.. changes.Zip(Letters, (item, letter) => EntryOf(item, letter, faults, context))];
         var isCut = changes.Count > ends.Length;
         var more = isCut ? $" These are {ends.Length} of {changes.Count}." : "";
-        context.Open(new Menu(
-            "active faults", $"Press a letter to undo one.{more}", [.. ends, .. disarmed])
+        MenuEntry[] entries = [.. ends, .. disarmed, .. ListWriteFailures(context)];
+        context.Open(new Menu("active faults", $"Press a letter to undo one.{more}", entries)
         {
             Unlisted = armed,
         });
+    }
+
+    private static void ShowNothingActive(ConsoleContext context)
+    {
+        if (context.WriteFailures is [])
+        {
+            context.Notify("nothing is active: no outage, no fault and no ratio");
+            return;
+        }
+
+        WriteFailureNotice.Open(context);
+    }
+
+    private static IEnumerable<MenuEntry> ListWriteFailures(ConsoleContext context)
+    {
+        if (context.WriteFailures is [_, ..] failures)
+        {
+            var title = WriteFailureNotice.Summarize(failures);
+            yield return new(WriteFailuresDigit, title, () => WriteFailureNotice.Open(context))
+            {
+                Tone = Tone.Failed,
+                Note = "shows the cause",
+            };
+        }
     }
 
     private static MenuEntry EntryOf(

@@ -79,7 +79,11 @@ internal sealed class SavedSettings(string path)
         if (document.Text != before)
         {
             var edited = TextFile.Encode(document.Text, bytes);
-            UserFile.Write(path, OutputKind.Unchanged(bytes), edited);
+            var kind = OutputKind.Unchanged(bytes);
+            if (!UserFile.TryWrite(path, kind, file => file.Write(edited), out var cause))
+            {
+                throw new IOException($"{path} cannot be written: {cause}; nothing is saved");
+            }
         }
 
         foreach (var (key, value) in saved)

@@ -27,8 +27,8 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
 
     public RunResults Results { get; } = new();
 
-    /// <summary>Why the page could not be written the last time; null if it could.</summary>
-    public string? Problem { get; private set; }
+    /// <summary>The files of the run that could not be written, the page among them.</summary>
+    public WriteFailures Failures { get; } = new();
 
     private ResultsPage Page => field ??= new(Results);
 
@@ -58,10 +58,13 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         if (path is not null)
         {
             _writing.Wait();
-            Problem = UserFile.WriteReport(path, OutputKind.HtmlReport, Page.Prepare());
-            lines.Add(SafeText.Of(Problem ?? $"report: {path}"));
+            if (TryWrite(path, Page.Prepare()))
+            {
+                lines.Add(SafeText.Of($"report: {path}"));
+            }
         }
 
+        lines.AddRange(Failures.All.Select(failure => failure.Text));
         if (_internalError is { } error)
         {
             lines.Add(SafeText.Of($"the report is incomplete: {error.GetType().Name}"));
@@ -85,6 +88,7 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         }
 
         _isPageStale |= Results.Update(cluster);
+        _isPageStale |= path is not null && Failures.Has(RunFile.Report, path);
         var hasNewFailure = Results.Current.Any(
             result => result.HasGoneWrong && result.Evidence?.Verdict != result.Verdict);
         var isUrgent = hasNewFailure || _hasUnwrittenFailure;
@@ -125,7 +129,7 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         {
             if (!StreamPaths.IsStream(file))
             {
-                Problem = UserFile.WriteReport(file, OutputKind.HtmlReport, write);
+                TryWrite(file, write);
             }
         }
         catch (Exception error)
@@ -133,6 +137,18 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
             // A mistake in the page must not lose the run's verdicts; the end reports it.
             _internalError = error;
         }
+    }
+
+    private bool TryWrite(string file, Action<Stream> write)
+    {
+        if (!UserFile.TryWrite(file, OutputKind.HtmlReport, write, out var cause))
+        {
+            Failures.Add(new(RunFile.Report, file, cause));
+            return false;
+        }
+
+        Failures.Remove(RunFile.Report);
+        return true;
     }
 
     private void UpdatePage(ClusterView view, bool isLast)

@@ -18,17 +18,19 @@ internal static class Clipboard
         ["clip.exe"],
     ];
 
+    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(300);
+
     private static string? _file;
 
     /// <summary>Copies a text to the clipboard.</summary>
-    /// <returns>Where the text went, in a few words.</returns>
-    public static string Copy(string text)
+    /// <returns>Where the text went, in a few words; or null, and why it went nowhere.</returns>
+    public static (string? Place, string Problem) Copy(string text)
     {
         foreach (var program in Programs)
         {
             if (IsUsable(program[0]) && TryPipeTo(program, text))
             {
-                return program[0] == "tmux" ? "to tmux's buffer" : "to the clipboard";
+                return (program[0] == "tmux" ? "to tmux's buffer" : "to the clipboard", "");
             }
         }
 
@@ -38,12 +40,13 @@ internal static class Clipboard
             // contain a task's secrets.
             _file ??= Path.GetTempFileName();
             File.WriteAllText(_file, text);
-            return $"to {_file}";
+            return ($"to {_file}", "");
         }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException
+            or ArgumentOutOfRangeException)
         {
             // Neither the clipboard nor the fallback file works; the console shows the error.
-            return "nowhere: " + error.Message;
+            return (null, $"no temporary file can be written: {UserFile.CauseOf(error)}");
         }
     }
 
@@ -75,7 +78,9 @@ internal static class Clipboard
             using var process = Process.Start(start);
             process?.StandardInput.Write(text);
             process?.StandardInput.Dispose();
-            return process is not null;
+
+            // A program that still runs may be serving the clipboard.
+            return process is not null && (!process.WaitForExit(Patience) || process.ExitCode == 0);
         }
         catch (Exception error) when (error is Win32Exception or IOException)
         {

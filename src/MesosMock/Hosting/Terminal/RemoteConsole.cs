@@ -51,8 +51,12 @@ internal static class RemoteConsole
 
             var seed = await reading;
             var master = await FindMasterAsync(client, address, cancellationToken);
-            var facts = ConsoleSession.FactsOf(settings.Console, seed) with { IsRemote = true };
             var results = new ResultKeeper(settings.HtmlFile, TimeProvider.System);
+            var facts = ConsoleSession.FactsOf(settings.Console, seed) with
+            {
+                IsRemote = true,
+                ListOwnWriteFailures = () => results.Failures.All,
+            };
             await using var cluster = new RemoteCluster(address, access, TimeProvider.System);
             var opening = OpenAsync(
                 settings.Console, facts, client, (master, cluster), cancellationToken);
@@ -61,7 +65,7 @@ internal static class RemoteConsole
             results.Finish(listed: []).ForEach(errors.WriteLine);
             if (fault is null)
             {
-                return results.Problem is null ? ExitCodes.Good : ExitCodes.Refused;
+                return results.Failures.All is [] ? ExitCodes.Good : ExitCodes.Refused;
             }
 
             errors.WriteLine(

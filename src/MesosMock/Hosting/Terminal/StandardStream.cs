@@ -11,6 +11,18 @@ internal sealed class StandardStream(int file, int timeout) : SequentialStream(F
 {
     private const int ErrorFile = 2;
 
+    // EFBIG, ENOSPC and EDQUOT: the stream leads to a file that cannot grow.
+    private static readonly int[] NoRoomErrors = [27, 28, OperatingSystem.IsMacOS() ? 69 : 122];
+
+    private int? _noRoomError;
+
+    /// <summary>Why standard output lacks some of its text; null if only a reader has left, or
+    /// nothing is lost.</summary>
+    public static string? FindLoss(StreamWriter output) =>
+        output.BaseStream is StandardStream { _noRoomError: { } error }
+            ? $"standard output cannot be written: {Marshal.GetPInvokeErrorMessage(error)}"
+            : null;
+
     public static StreamWriter Output(int timeout = Timeout.Infinite) =>
         Open(NativeTerminal.StandardOutput, timeout, System.Console.OpenStandardOutput);
 
@@ -56,7 +68,12 @@ internal sealed class StandardStream(int file, int timeout) : SequentialStream(F
             var canRetry = NativeTerminal.CanRetry(error);
             if (!canRetry)
             {
-                // The reader has closed the stream.
+                // Any other error means that the reader has closed the stream.
+                if (NoRoomErrors.Contains(error))
+                {
+                    _noRoomError = error;
+                }
+
                 return;
             }
         }
