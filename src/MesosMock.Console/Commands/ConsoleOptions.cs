@@ -53,6 +53,9 @@ internal sealed record ConsoleFacts
     /// <summary>Whether a shell could continue the process after Ctrl-Z has stopped it.</summary>
     public bool CanSuspend { get; init; } = true;
 
+    /// <summary>Writes for the shell into which the user pastes.</summary>
+    public CurlCommand Curl { get; init; } = new(isForPowerShell: false);
+
     public IReadOnlyList<string> Themes { get; init; } = [];
 
     /// <summary>Lists the failures that the console suggests. The first call reads the checks'

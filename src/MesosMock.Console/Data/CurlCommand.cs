@@ -3,10 +3,14 @@ using System.Text.Unicode;
 
 namespace MesosMock.Console.Data;
 
-/// <summary>Writes the curl command that repeats a request, for a POSIX shell.</summary>
-internal static class CurlCommand
+/// <summary>Writes the curl command that repeats a request.</summary>
+/// <param name="isForPowerShell">Whether the shell is PowerShell, and not a POSIX shell.</param>
+internal sealed class CurlCommand(bool isForPowerShell)
 {
-    private const string NextLine = " \\\n  ";
+    // Linux allows 128 KiB for one argument, and Windows 32,767 characters for a whole command
+    // line, where quoting may double a body. What a shell pipes has neither limit.
+    private const int ArgumentBytesMax = 8 * 1024;
+
     private const string Watch = """{"type":"SUBSCRIBE"}""";
 
     private const string Subscribe = """
@@ -19,8 +23,10 @@ internal static class CurlCommand
 
     private static ReadOnlySpan<byte> GzipStart => [0x1F, 0x8B];
 
+    private string NextLine => isForPowerShell ? " `\n  " : " \\\n  ";
+
     /// <summary>For an event: the command that opens such a stream.</summary>
-    public static string Of(TrafficRecord record, string url)
+    public string Of(TrafficRecord record, string url)
     {
         if (!record.IsCall)
         {
@@ -32,14 +38,14 @@ internal static class CurlCommand
         var command = $"curl -sS -N{ChooseMethod(record, body)} {QuoteUrl(url, target)}";
         foreach (var header in ListHeaders(record, body))
         {
-            command += $"{NextLine}-H {PosixShell.Quote(header)}";
+            command += $"{NextLine}-H {Quote(header)}";
         }
 
         var missing = TrafficTexts.Missing(record);
         return AddBody(command, body) + (missing is "" ? "" : $"\n# {missing}");
     }
 
-    private static string OfEvent(TrafficRecord record, string url)
+    private string OfEvent(TrafficRecord record, string url)
     {
         var body = record.Path.EndsWith("/scheduler", StringComparison.Ordinal) ? Subscribe : Watch;
         var lines = TrafficTexts.Json(record).Split('\n');
@@ -48,7 +54,7 @@ internal static class CurlCommand
             + $"{NextLine}-H 'Content-Type: application/json'{NextLine}--data-raw '{body}'";
     }
 
-    private static string ChooseMethod(TrafficRecord record, byte[] body)
+    private string ChooseMethod(TrafficRecord record, byte[] body)
     {
         var method = record.Method ?? "POST";
         var usual = body.Length > 0 ? "POST" : "GET";
@@ -58,14 +64,14 @@ internal static class CurlCommand
         }
 
         // With -X HEAD, curl would wait for a body.
-        return method == "HEAD" && body.Length == 0 ? " --head" : $" -X {PosixShell.Quote(method)}";
+        return method == "HEAD" && body.Length == 0 ? " --head" : $" -X {Quote(method)}";
     }
 
-    private static string QuoteUrl(string url, string target)
+    private string QuoteUrl(string url, string target)
     {
         var keepsDots = target.Contains("/.", StringComparison.Ordinal) ? "--path-as-is " : "";
         var keepsBrackets = target.AsSpan().ContainsAny("[]{}") ? "--globoff " : "";
-        return keepsDots + keepsBrackets + PosixShell.Quote(url + target);
+        return keepsDots + keepsBrackets + Quote(url + target);
     }
 
     private static IEnumerable<string> ListHeaders(TrafficRecord record, byte[] body)
@@ -92,7 +98,7 @@ internal static class CurlCommand
             name.Equals(other, StringComparison.OrdinalIgnoreCase);
     }
 
-    private static string AddBody(string command, byte[] body)
+    private string AddBody(string command, byte[] body)
     {
         if (body.Length == 0)
         {
@@ -100,8 +106,22 @@ internal static class CurlCommand
         }
 
         var text = Encoding.UTF8.GetString(body);
-        return Utf8.IsValid(body) && text.Split('\n').All(PosixShell.IsVisible)
-            ? $"{command}{NextLine}--data-raw {PosixShell.QuoteVisible(text)}"
-            : $"{PosixShell.Print(body)} |\n{command}{NextLine}--data-binary @-";
+        var isVisible = Utf8.IsValid(body) && text.Split('\n').All(PosixShell.IsVisible);
+        if (isVisible && body.Length <= ArgumentBytesMax)
+        {
+            var quoted = isForPowerShell ? Quote(text) : PosixShell.QuoteVisible(text);
+            return $"{command}{NextLine}--data-raw {quoted}";
+        }
+
+        var print = (isForPowerShell, isVisible) switch
+        {
+            (true, _) => PowerShellWords.Print(body),
+            (_, true) => $"printf %s {PosixShell.QuoteVisible(text)}",
+            _ => PosixShell.Print(body),
+        };
+        return $"{print} |\n{command}{NextLine}--data-binary {Quote("@-")}";
     }
+
+    private string Quote(string word) =>
+        isForPowerShell ? PowerShellWords.Quote(word) : PosixShell.Quote(word);
 }

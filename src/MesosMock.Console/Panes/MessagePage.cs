@@ -39,7 +39,7 @@ internal sealed class MessagePage(
         var url = context.Sources.Url;
         return new Menu($"copy {row.Type}", "the text is shown, too",
         [
-            new('c', "curl", () => Copy(CurlCommand.Of(row.Record, url))),
+            new('c', "curl", () => Copy(context.Facts.Curl.Of(row.Record, url))),
             new('j', "JSON", () => Copy(TrafficTexts.Json(row.Record))),
             new('l', "line", () => Copy(TrafficTexts.LineOf(row))),
             new('i', "number", () => Copy(row.Id)),
@@ -128,7 +128,7 @@ internal sealed class MessagePage(
             [$"{row.Record.Size:N0} bytes; press {console.KeyOf("fold", Bindings)} to see all"],
         "JSON" => LoadJson(),
         "raw" => RawLines(),
-        _ => CurlCommand.Of(row.Record, console.Sources.Url).Split('\n'),
+        _ => console.Facts.Curl.Of(row.Record, console.Sources.Url).Split('\n'),
     };
 
     /// <summary>Builds the tree. Returns the lines to show if the text is not JSON.</summary>

@@ -1,11 +1,8 @@
-using System.Text;
-using System.Text.RegularExpressions;
-
 namespace MesosMock.Scenarios.Reports;
 
 /// <summary>Writes commands for a kind of shell. A command is one line of visible characters, so
 /// that it stays whole in a terminal, a report and a comment.</summary>
-internal abstract partial class Shell
+internal abstract class Shell
 {
     /// <summary>bash, dash and zsh.</summary>
     public static Shell Posix { get; } = new PosixSyntax();
@@ -38,13 +35,13 @@ internal abstract partial class Shell
             "export " + string.Join(' ', variables.Select(one => $"{one.Name}={Quote(one.Value)}"));
     }
 
-    private sealed partial class PowerShellSyntax : Shell
+    private sealed class PowerShellSyntax : Shell
     {
-        public override string Quote(string word) =>
-            PlainWord().IsMatch(word) ? word : StringOf(word);
+        public override string Quote(string word) => PowerShellWords.Quote(word);
 
         public override string Export(IEnumerable<(string Name, string Value)> variables) =>
-            string.Join("; ", variables.Select(one => $"$env:{one.Name} = {StringOf(one.Value)}"));
+            string.Join("; ", variables.Select(
+                one => $"$env:{one.Name} = {PowerShellWords.StringOf(one.Value)}"));
 
         public override string LineOf(IEnumerable<string> words)
         {
@@ -52,22 +49,5 @@ internal abstract partial class Shell
             var line = Join(words);
             return line.StartsWith('"') ? $"& {line}" : line;
         }
-
-        /// <summary>Uses double quotes, so that a simple command suits cmd.exe, too.</summary>
-        private static string StringOf(string word) =>
-            $"\"{string.Concat(word.EnumerateRunes().Select(Escape))}\"";
-
-        // PowerShell takes typographic quotes for plain ones.
-        private static string Escape(Rune rune) => rune.Value switch
-        {
-            '\n' => "`n",
-            '$' or '`' or '"' or '\u201C' or '\u201D' or '\u201E' => $"`{rune}",
-            _ when PosixShell.IsVisible($"{rune}") => $"{rune}",
-            _ => $"`u{{{rune.Value:x}}}",
-        };
-
-        // PowerShell reads @name as a variable, and splits -name at a dot or a colon.
-        [GeneratedRegex(@"^(?!@|-.*[.:])[A-Za-z0-9_./:=@%+-]+\z")]
-        private static partial Regex PlainWord();
     }
 }

@@ -21,8 +21,39 @@ public sealed class PastedCurlTests
     [InlineData("GET", Path, "@file", "Content-Type: application/json")]
     [InlineData("HEAD", Path, "", "X-Text: \e]0;'\"$HOME")]
     [InlineData("PUT", "/a/../[1-2]%1b?b=$c&d", Kill, "Content-Encoding: br")]
-    public async Task Curl_repeats_a_request(
-        string method, string target, string body, string header)
+    public Task Curl_repeats_a_request(string method, string target, string body, string header) =>
+        AssertRepeatsAsync("sh", method, target, body, header);
+
+    [TheoryWith("curl")]
+    [InlineData("bash", "it's 100% $(id) \\n é!")]
+    [InlineData("sh", "it's 100% $(id) \\n é!")]
+    [InlineData("bash", "ten \e[2J \0 characters")]
+    public Task Curl_repeats_a_call_that_is_too_long_for_an_argument(string shell, string piece)
+    {
+        var body = string.Concat(Enumerable.Repeat(piece, 10_000)) + "\n";
+
+        return AssertRepeatsAsync(shell, "POST", Path, body, "Content-Type: application/json");
+    }
+
+    [TheoryWith("curl", "pwsh")]
+    [InlineData("{\n \"it's\": \"$(id) `n é\"}\n", 1)]
+    [InlineData("{\n \"it's\": \"$(id) `n é\"}\n", 8_000)]
+    [InlineData("\0\e[2J'\r\n", 1)]
+    public Task Curl_repeats_a_request_in_PowerShell(string piece, int count)
+    {
+        var body = string.Concat(Enumerable.Repeat(piece, count));
+
+        return AssertRepeatsAsync("pwsh", "POST", Path, body, "X-Text: '\"$HOME; @a");
+    }
+
+    [TheoryWith("curl")]
+    [InlineData('a')]
+    [InlineData('\e')]
+    public Task Curl_repeats_the_longest_header(char character) =>
+        AssertRepeatsAsync("bash", "POST", Path, Kill, "X-Long: " + new string(character, 65_000));
+
+    private static async Task AssertRepeatsAsync(
+        string shell, string method, string target, string body, string header)
     {
         var options = new MasterServerOptions { Address = IPAddress.Loopback, Port = 0 };
         await using var server =
@@ -32,12 +63,28 @@ public sealed class PastedCurlTests
         connection.Send(method, target, body, header, "User-Agent: mine", "Accept: a/b");
         var first = await AwaitCallAsync(server, number: 1);
 
-        var command = CurlCommand.Of(first, $"http://{server.EndPoint}");
-        var start = new ProcessStartInfo("sh") { Environment = { ["no_proxy"] = "*" } };
-        var (code, _, errors) = await Programs.RunAsync(start, command);
+        var curl = new CurlCommand(isForPowerShell: shell == "pwsh");
+        var (code, _, errors) = await RunAsync(shell, curl.Of(first, $"http://{server.EndPoint}"));
 
         Assert.True(code == 0, errors);
         Assert.Equal(Describe(first), Describe(await AwaitCallAsync(server, number: 2)));
+    }
+
+    private static async Task<(int, string, string)> RunAsync(string shell, string command)
+    {
+        using var folder = new TemporaryFolder();
+        var script = folder.PathOf("pasted.ps1");
+        await File.WriteAllTextAsync(script, command);
+        string[] arguments = shell == "pwsh" ? ["-NoProfile", script] : [script];
+        return await Programs.RunAsync(new ProcessStartInfo(shell, arguments)
+        {
+            Environment =
+            {
+                ["no_proxy"] = "*",
+                ["POWERSHELL_TELEMETRY_OPTOUT"] = "1",
+                ["POWERSHELL_UPDATECHECK"] = "Off",
+            },
+        });
     }
 
     private static async Task<TrafficRecord> AwaitCallAsync(MasterServer server, int number)

@@ -64,6 +64,17 @@ public sealed class CurlCommandTests
     }
 
     [Fact]
+    public void A_body_that_may_not_fit_into_a_command_line_of_Windows_is_piped()
+    {
+        var text = new string('"', 16_000);
+
+        var curl = Curl(Sent with { Body = Encoding.UTF8.GetBytes(text), Size = text.Length });
+
+        Assert.StartsWith($"printf %s '{text}' |\ncurl ", curl);
+        Assert.EndsWith("--data-binary @-", curl);
+    }
+
+    [Fact]
     public void A_body_that_was_not_read_is_shown_with_its_size()
     {
         var unread = Sent with { Body = default, Size = 80, Message = null };
@@ -73,5 +84,6 @@ public sealed class CurlCommandTests
         Assert.EndsWith("# the body of 80 bytes was not read", Curl(unread));
     }
 
-    private static string Curl(TrafficRecord record) => CurlCommand.Of(record, "http://h");
+    private static string Curl(TrafficRecord record) =>
+        new CurlCommand(isForPowerShell: false).Of(record, "http://h");
 }

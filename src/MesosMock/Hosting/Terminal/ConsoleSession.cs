@@ -140,6 +140,7 @@ internal static class ConsoleSession
         Seed = seed,
         IsReadOnly = settings.IsReadOnly,
         Themes = ThemeNames.All,
+        Curl = new(isForPowerShell: Shell.Current == Shell.PowerShell),
         ListFailures = () => LiveChecks.Failures,
         Script = settings.Script,
         ClusterOptions = settings.ClusterOptions,
