@@ -160,7 +160,9 @@ internal sealed class LastingNames
 
     private Placement? FindPlacement(DoneAction action, ActionStory? story)
     {
-        if (Tested is null)
+        // From some of the tasks, a placement would offer too few agents for all of them.
+        var running = action.Hit?.Running ?? story?.Moment?.Running;
+        if (Tested is null || PastRun.CountKnown(Tested, action.Entry.Time) < running)
         {
             return null;
         }

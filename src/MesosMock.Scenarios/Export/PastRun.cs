@@ -38,6 +38,12 @@ internal sealed class PastRun
             .Where(update => update.Time < time)
             .Any(update => update.Status.State.IsTerminal() || update.Status.State.IsFailure()));
 
+    /// <summary>How many of the tasks that existed at a time the master still lists. It forgets
+    /// ended ones.</summary>
+    public static int CountKnown(FrameworkView framework, Instant time) =>
+        AllTasksOf(framework).Count(task => task.LaunchedAt < time
+            && !task.History.Any(update => update.Time < time && update.Status.State.IsTerminal()));
+
     /// <summary>Whether the framework's process has exited with 0 after tasks have finished.
     /// </summary>
     public static bool IsFinishedJob(ClusterView view) => view.Scheduler?.ExitCode == 0

@@ -57,6 +57,27 @@ public sealed class LongRunExportTests
         await RepetitionExportTests.AssertTellsApartAsync(export, Buggy, new());
     }
 
+    [Fact]
+    public async Task An_export_offers_enough_agents_after_the_master_has_forgotten_the_tasks()
+    {
+        var cluster = TestCluster.Options(agents: 2).KeepingTasksRunning() with
+        {
+            CompletedTasksPerFrameworkMax = 1,
+        };
+        var buggy = new FrameworkTraits(Bug.KeepsReplacedTasks);
+        var run = new HandRun(buggy, new MasterServerOptions { Cluster = cluster });
+        var fullest = run.Cluster.Simulator.AgentTable.All.MaxBy(agent => agent.Tasks.Count)!;
+        var line = $"agents partition agent:{fullest.Id.Value} --detect 1s --return-after 10s";
+        var story = run.Act(line, 150).Sequence;
+        Assert.Contains("placement = { agents = [\"S0\", \"S1\"] }", run.Export(story));
+
+        run.Act("tasks force all FAILED --mode all", 30);
+
+        var export = run.Export(story);
+        Assert.DoesNotContain("placement", export);
+        await RepetitionExportTests.AssertTellsApartAsync(export, buggy, new());
+    }
+
     /// <summary>The comments also tell what has followed.</summary>
     private static string StepsOf(string export) => string.Join(
         '\n', export.Split('\n').Where(line => !line.TrimStart().StartsWith('#')));
