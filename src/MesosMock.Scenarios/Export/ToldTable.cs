@@ -25,11 +25,18 @@ internal static class ToldTable
             return [];
         }
 
+        (int Count, string Text)[] facts =
+        [
+            (counts.OnOneAgent, $"{counts.OnOneAgent} tasks failed on the same agent"),
+            (counts.OfOneWork, $"the same service or job failed {counts.OfOneWork} times"),
+            (counts.Agents, $"tasks failed on {counts.Agents} or more agents"),
+        ];
+        var said = string.Join(", and ", facts.Where(one => one.Count > 1).Select(one => one.Text));
         return
         [
             "",
-            "# The story's failures on one agent, of one service or job, and its failed agents.",
-            "# A run with fewer can pass, but its report then says \"not verified\".",
+            $"# When this was recorded, {said}.",
+            "# A run with fewer failures can pass, but its report then says \"not verified\".",
             line,
         ];
     }

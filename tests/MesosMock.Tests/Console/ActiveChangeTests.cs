@@ -19,7 +19,7 @@ public sealed class ActiveChangeTests
     [InlineData("ratio set task_failed=0.3 for 1m", "failing 30% of tasks every 10s, 0:59 left")]
     [InlineData("ratio set agent_killed=0.01", "killing 1% of agents/min")]
     [InlineData(
-        "ratio set task_failed=0.3 for 5s", "failing 30% of tasks, services only once, 0:04 left")]
+        "ratio set task_failed=0.3 for 5s", "failing 30% of tasks (services: once), 0:04 left")]
     [InlineData("ratio set agent_killed=0.01 for 1m", "killing 1% of agents once, 0:59 left")]
     [InlineData("ratio set delay_task_starting=9s", "STAGING lasts 9s")]
     [InlineData("time pause", "‖ paused")]

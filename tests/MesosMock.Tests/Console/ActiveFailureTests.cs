@@ -18,7 +18,7 @@ public sealed class ActiveFailureTests
         Assert.Empty(Active);
 
         _console.Press("R 5 Tab 2 s Enter");
-        Assert.Equal(["failing 5% of tasks, services only once"], Active);
+        Assert.Equal(["failing 5% of tasks (services: once)"], Active);
 
         _console.Wait(3);
         Assert.Empty(Active);
@@ -47,7 +47,7 @@ public sealed class ActiveFailureTests
     {
         var first = _console.Run.Act("ratio set failed=0.3", 0);
         Act("ratio set failed=0.6 for 5s", $"undo {first.Sequence}");
-        Assert.Equal(["failing 60% of tasks, services only once"], Active);
+        Assert.Equal(["failing 60% of tasks (services: once)"], Active);
 
         _console.Wait(6);
 

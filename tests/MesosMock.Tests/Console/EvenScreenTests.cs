@@ -27,6 +27,20 @@ public sealed class EvenScreenTests
     }
 
     [Fact]
+    public void The_key_that_ends_a_failover_is_offered_as_the_way_to_a_leader() => Assert.Matches(
+        @"leads in 0:0\d, or now if you press u", new PlayedConsole().Press("m f").Wait(1).Screen);
+
+    [Fact]
+    public void The_age_of_several_missing_tasks_is_that_of_the_first()
+    {
+        var console = new PlayedConsole(bug: Grading.Bug.IgnoresFailed);
+        console.Run.Act("tasks force task(work-0) FAILED", 10);
+        console.Run.Act("tasks force task(work-1) FAILED", 2);
+
+        Assert.Matches("1/3 services  .*missing for up to", console.Wait(2).Screen);
+    }
+
+    [Fact]
     public void The_story_of_a_shortage_does_not_call_it_a_ratio()
     {
         var console = new BoardConsole(new(5, capacity: CapacityMode.Finite), 120, 35);

@@ -57,9 +57,9 @@ public sealed class ServiceRatioTests
 
     [Theory]
     [InlineData(
-        "5 s", "fail: running services once, jobs for the next 5s", "for 5s, services only", 3)]
+        "5 s", "fail: running services once, jobs for the next 5s", "for 5s (services", 3)]
     [InlineData(
-        "1 0 s", "fail: running services once, jobs for the next 10s", "for 10s, services only", 3)]
+        "1 0 s", "fail: running services once, jobs for the next 10s", "for 10s (services", 3)]
     [InlineData("1 5 s", "fail, every 10s for 15s", "for 15s", 6)]
     public void A_ratio_says_how_often_it_hits(string time, string answer, string title, int hits)
     {

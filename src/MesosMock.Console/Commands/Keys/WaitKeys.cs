@@ -42,7 +42,10 @@ internal static class WaitKeys
 
         var name = isNextUndo ? GlobalKeys.Undo : GlobalKeys.ActiveChanges;
         var key = context.FindKey(name, context.Everywhere);
-        if (wait.ReturningAgents > 0 && key is not null)
+        var awaitsLeader = isNextUndo
+            && story.Failure?.Action == ClusterActions.FailOverMaster.Info.Name
+            && !view.HasLeader;
+        if ((wait.ReturningAgents > 0 || awaitsLeader) && key is not null)
         {
             // The line ends with the countdown to that return.
             return new TextLine().Add(Tone.Dim, ", or now if you press ").Add(Tone.Key, key)

@@ -19,7 +19,7 @@ internal static class SettingText
     private const string Agents = "agents";
 
     // Jobs are hit for as long as a short ratio lasts.
-    private const string ServicesOnce = ", services only once";
+    private const string ServicesOnce = " (services: once)";
 
     private static readonly Dictionary<string, RatioWords> Ratios = new(StringComparer.Ordinal)
     {

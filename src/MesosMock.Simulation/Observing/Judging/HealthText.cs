@@ -116,7 +116,12 @@ internal static class HealthText
 
         // Tenths of a second would change with each frame.
         var age = TimeSpan.FromSeconds(Math.Floor((now - health.Since).TotalSeconds));
-        return isEvent || age <= TimeSpan.Zero ? text : $"{text} for {SpanText.Rough(age)}";
+
+        // Of several missing tasks, the age is that of the first.
+        var isOfSeveral =
+            problem.Kind == ProblemKind.WorkMissing && health.Expected - health.Running > 1;
+        var length = isOfSeveral ? $"up to {SpanText.Rough(age)}" : SpanText.Rough(age);
+        return isEvent || age <= TimeSpan.Zero ? text : $"{text} for {length}";
     }
 
     /// <summary>When the problem decides the verdict, or why it does not; may be empty.</summary>
