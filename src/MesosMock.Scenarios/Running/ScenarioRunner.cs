@@ -23,6 +23,11 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     // not starve a large cluster.
     private const int PauseFactor = 4;
 
+    // An evaluation reads every task, at about 2 µs each. With pauses of a tick at most,
+    // evaluations took four fifths of the loop's time at 20,000 tasks, and delayed the framework.
+    private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(50);
+    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
+
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
@@ -310,13 +315,20 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                 _result = result;
             }
 
-            // One slow evaluation of the scenario, as on a busy computer, must not delay the next
-            // evaluation for long.
             var end = _time.GetElapsedTime(_start);
-            var evaluationTime = end - now;
-            var pause = evaluationTime * PauseFactor;
-            _nextPollAt = end + Durations.Min(pause, TickInterval);
+            _nextPollAt = end + FindPause(evaluationTime: end - now, cluster);
         }
+    }
+
+    /// <summary>One slow evaluation, as on a busy computer, must not delay the next one for long.
+    /// So only the size of the cluster makes a pause longer than a tick.</summary>
+    private static TimeSpan FindPause(TimeSpan evaluationTime, Cluster cluster)
+    {
+        var tasks = cluster.Simulator.FrameworkTable.Known.Sum(framework => framework.Tasks.Count);
+        var ofSize = Durations.Min(PausePerTask * tasks, PauseMax);
+        return ofSize > TickInterval
+            ? ofSize
+            : Durations.Min(evaluationTime * PauseFactor, TickInterval);
     }
 
     private void ReportProgress(ScenarioInterpreter interpreter, TimeSpan now)

@@ -50,6 +50,12 @@ internal sealed class TimelineRecorder(Instant start)
 
         foreach (var task in frameworks.SelectMany(framework => framework.Tasks).Where(IsNew))
         {
+            if (_tasks.Count == LanesMax)
+            {
+                _isIncomplete = true;
+                break;
+            }
+
             var replica = (task.Framework, task.Replica);
             var work = WorkCensus.PieceOf(task, known);
 
@@ -60,11 +66,7 @@ internal sealed class TimelineRecorder(Instant start)
                 work = before;
             }
 
-            if (_works.Count < LanesMax)
-            {
-                _works[replica] = work;
-            }
-
+            _works[replica] = work;
             var lane = new Lane(LaneKind.Task, task.Id.Value, work)
             {
                 Agent = SelectorMatcher.ShortIdOf(task.Agent),
@@ -73,7 +75,7 @@ internal sealed class TimelineRecorder(Instant start)
                 IsLaunch = _hasPolled,
             };
             _live[task] = lane;
-            AddUpTo(_tasks, lane, LanesMax);
+            _tasks.Add(lane);
         }
 
         foreach (var (task, lane) in _live)
