@@ -73,7 +73,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     public void OnStoryPoll(Judge judge, Judgement judgement)
     {
-        _holdsOffers |= judge.HoldsOffers;
+        _holdsOffers |= judge.Answers.HoldsOffers;
         if (judge == _lastLimit.Judge && judgement.TimeLeft > _lastLimit.TimeLeft)
         {
             _limitRestartedAt = RealNow;
@@ -339,14 +339,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     /// <summary>If the framework has killed a healthy task and launched it again, the line shows
     /// that kill only while the story is open.</summary>
-    private Problem? ProblemOf(Judge judge)
-    {
-        var problem = WithoutCalm(judge.PresentProblem)
-            ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
-        var isUsual = judge == _own && _holdsOffers
-            && problem is { Kind: ProblemKind.OffersUnanswered };
-        return isUsual ? null : problem;
-    }
+    private Problem? ProblemOf(Judge judge) => WithoutCalm(judge.PresentProblem)
+        ?? (judge == _ofStories?.Judge ? WithoutCalm(judge.Problem) : null);
 
     /// <summary>The line also shows a task that was unhealthy before the failure.</summary>
     private Problem? ProblemOrSuspicionOf(Judge judge)
@@ -447,6 +441,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private Judge BeginJudge(JudgeSettings settings, bool isSmall)
     {
         var judge = new Judge(Framework, settings, simulator, new HealthHistory());
+        judge.Answers.HoldsOffers = _holdsOffers;
         judge.AssumeBaseline(learnsWork: isSmall);
         Poll(judge, isSmall);
         return judge;
@@ -456,7 +451,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     {
         judge.TakesCensus = isSmall;
         judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));
-        _holdsOffers |= judge.HoldsOffers;
+        _holdsOffers |= judge.Answers.HoldsOffers;
     }
 
     /// <summary>Without a story, a framework may leave whenever it likes.</summary>

@@ -15,7 +15,6 @@ internal sealed class Judge
     private readonly TaskKinds _kinds;
     private readonly StatedHealth _health;
     private readonly Excuses _excuses;
-    private readonly Responsiveness _answers;
     private readonly HealthRecorder _recorder;
     private readonly CallRate _calls = new();
     private Problem? _workProblem;
@@ -38,10 +37,10 @@ internal sealed class Judge
         _kinds = new(_presence, simulator);
         _health = new(simulator);
         _excuses = new(_presence, simulator);
-        _answers = new(_presence, simulator);
+        Answers = new(_presence, simulator);
         _recorder = new(history, simulator);
         Jobs = new(_presence, simulator);
-        Evidence = new(_presence, _answers, simulator);
+        Evidence = new(_presence, Answers, simulator);
         _tasks = new TaskSurvey(framework, simulator, IsService);
         Expect(expected, learnsAnew: false);
         _changedAt = Now;
@@ -49,8 +48,7 @@ internal sealed class Judge
 
     public JudgeSettings Expected { get; private set; } = new();
 
-    /// <inheritdoc cref="Responsiveness.HoldsOffers"/>
-    public bool HoldsOffers => _answers.HoldsOffers;
+    public Responsiveness Answers { get; }
 
     public Expectation Expectation => _kinds.Expectation;
 
@@ -186,7 +184,7 @@ internal sealed class Judge
         _recorder.OnAction();
         _changedAt = Now;
         Evidence.OnAction();
-        _answers.OnStep();
+        Answers.OnStep();
         _excuses.OnAction();
         Jobs.OnAction(isFailure: !givesWork, isNewTest: !Expected.IsOneTest);
     }
@@ -224,7 +222,7 @@ internal sealed class Judge
         }
 
         UpdateJobs(Refresh(HostFacts.Unknown), HostFacts.Unknown);
-        _answers.Learn();
+        Answers.Learn();
         earlier ??= Steady;
         earlier?.NoteSurplus(this, _tasks);
         var steady = SetBaseline(learnsWork);
@@ -359,11 +357,11 @@ internal sealed class Judge
         if (hasFailureStepped || _presence.Stream != streamBefore)
         {
             RestartCalmTime();
-            _answers.OnStep();
+            Answers.OnStep();
             Jobs.OnStep();
         }
 
-        _answers.Update();
+        Answers.Update();
         return absence;
     }
 
@@ -453,14 +451,14 @@ internal sealed class Judge
 
         // A recovery may have a burst of calls, so a flood counts only after the calm time.
         var wasFlooding = Problem is { Kind: ProblemKind.CallFlood };
-        var silence = _answers.FindProblem(_recorder.IsInFailure, Account.FailedAt);
-        return _answers.FindLateAcknowledgement()
+        var silence = Answers.FindProblem(_recorder.IsInFailure, Account.FailedAt);
+        return Answers.FindLateAcknowledgement()
             ?? (wasFlooding ? _calls.FindFlood(Name) : null)
             ?? (silence is { Damage: Damage.Dead } ? silence : null)
             ?? FindRecentChange(Design.CalmTime)
             ?? _calls.FindFlood(Name)
             ?? silence
-            ?? (_recorder.IsInFailure ? _answers.FindOpenAcknowledgement(UnchangedFor) : null);
+            ?? (_recorder.IsInFailure ? Answers.FindOpenAcknowledgement(UnchangedFor) : null);
     }
 
     private Problem? ExamineWork(ExpectedWork workload)
@@ -485,7 +483,7 @@ internal sealed class Judge
     /// can.</summary>
     private Problem? ExamineStart()
     {
-        _answers.Learn();
+        Answers.Learn();
         _kinds.Learn(Expected.IgnoresJobs);
         _tasks = new TaskSurvey(Framework, _simulator, IsService);
         if (_health.FindProblem(Name) is { } unhealthy)
@@ -505,7 +503,7 @@ internal sealed class Judge
             return ServiceJudge.Changing(busy);
         }
 
-        return _answers.FindLateAcknowledgement() ?? FindRecentChange(learning.FindTime());
+        return Answers.FindLateAcknowledgement() ?? FindRecentChange(learning.FindTime());
     }
 
     private Problem? ExamineBatchJob(Problem? absence, HostFacts host)

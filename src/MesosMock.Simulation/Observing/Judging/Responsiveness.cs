@@ -35,7 +35,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     public bool IsSilent => Now - _silence?.Since >= AnswerTime;
 
     /// <summary>Whether the framework has been seen to hold offers by design.</summary>
-    public bool HoldsOffers { get; private set; }
+    public bool HoldsOffers { get; set; }
 
     private Framework Framework => presence.Framework;
 
