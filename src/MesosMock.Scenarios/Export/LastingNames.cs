@@ -65,8 +65,9 @@ internal sealed class LastingNames
         var hasOwnAgents = action is { HitsByAgent: true, Facts.Tasks: not [] };
         var tasks = _agents.Choose(hasOwnAgents ? action : step.Action, story);
         step.Together = _agents.FindTogether(action, story);
-        step.Placement =
-            step.Together is { IsAnyShared: true } ? FindPlacement(action, story) : null;
+        step.Placement = step.Together is { IsAnyShared: true }
+            ? FindPlacement(action, story, step.Notes)
+            : null;
         var hasOneSelector = action.Parsed.Action is FaultShortcut or AddFault;
         step.Targets = hasOneSelector ? FitIntoOneSelector(tasks, step) : tasks;
 
@@ -158,12 +159,20 @@ internal sealed class LastingNames
         return new(TargetKind.Task, [.. names], [.. fields]);
     }
 
-    private Placement? FindPlacement(DoneAction action, ActionStory? story)
+    private Placement? FindPlacement(DoneAction action, ActionStory? story, List<string> notes)
     {
-        // From some of the tasks, a placement would offer too few agents for all of them.
-        var running = action.Hit?.Running ?? story?.Moment?.Running;
-        if (Tested is null || PastRun.CountKnown(Tested, action.Entry.Time) < running)
+        if (Tested is null)
         {
+            return null;
+        }
+
+        // From some of the tasks, a placement would offer too few agents for all of them.
+        var moment = story?.Moment?.Framework == Framework ? story?.Moment : null;
+        var known = _frameworks.Where(framework => framework.Info.Name == Framework)
+            .Sum(framework => PastRun.CountKnown(framework, action.Entry.Time));
+        if (known < (action.Hit?.Running ?? moment?.Running))
+        {
+            notes.Add("the master has forgotten where the other tasks ran");
             return null;
         }
 

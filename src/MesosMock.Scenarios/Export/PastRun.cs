@@ -11,7 +11,7 @@ internal sealed class PastRun
         Actions = [.. view.ActionLog.Actions.Select(Read).OfType<DoneAction>()];
         Warning = view.ActionLog.IsComplete
             ? null
-            : $"The mock keeps {ActionLog.CountMax:N0} actions at most, so actions are missing.";
+            : "The run is too long for the mock to keep all of it, so actions are missing.";
         var frameworks = view.Frameworks.Concat(view.CompletedFrameworks);
         FrameworkView[] real = [.. frameworks.Where(known => known.HasSubscribed)];
         IsIdle = real.Length > 0 && !real.SelectMany(AllTasksOf).Any()
@@ -40,9 +40,15 @@ internal sealed class PastRun
 
     /// <summary>How many of the tasks that existed at a time the master still lists. It forgets
     /// ended ones.</summary>
-    public static int CountKnown(FrameworkView framework, Instant time) =>
-        AllTasksOf(framework).Count(task => task.LaunchedAt < time
-            && !task.History.Any(update => update.Time < time && update.Status.State.IsTerminal()));
+    public static int CountKnown(FrameworkView framework, Instant time)
+    {
+        return AllTasksOf(framework).Count(task => task.LaunchedAt <= time && !HadEnded(task));
+
+        // A task that was TASK_LOST may have come back.
+        bool HadEnded(TaskView task) => task.History.Where(update => update.Time < time)
+            .TakeLast(1)
+            .Any(update => update.Status.State.IsTerminal());
+    }
 
     /// <summary>Whether the framework's process has exited with 0 after tasks have finished.
     /// </summary>
@@ -68,7 +74,7 @@ internal sealed class PastRun
 }
 
 /// <summary>An action that the cluster has carried out.</summary>
-/// <param name="Entry">The action's journal entry.</param>
+/// <param name="Entry">The action's number, time and line, as in its journal entry.</param>
 /// <param name="Parsed">The parsed action line.</param>
 /// <param name="Facts">What the action did.</param>
 internal sealed record DoneAction(JournalEntry Entry, ParsedAction Parsed, ActionFacts Facts)
