@@ -19,8 +19,8 @@ internal interface IScenarioRunner : IAsyncDisposable
 /// <summary>Runs scenarios with a server and a real process. It prints nothing.</summary>
 internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
 {
-    // After each evaluation the scenario interpreter rests this many times as long, so that it does
-    // not starve a large cluster.
+    // After each evaluation the scenario interpreter rests this many times as long, so that the
+    // calls of a busy framework get most of the loop's time.
     private const int PauseFactor = 4;
 
     // An evaluation reads every task, at about 2 µs each. With pauses of a tick at most,
@@ -48,6 +48,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     private volatile ScenarioInterpreter? _interpreter;
     private volatile ScenarioResult? _result;
     private volatile bool _isInterrupted;
+
+    // A scenario has begun, or an action has its reply, so the next step must not wait for a pause.
+    private volatile bool _hasNews;
     private TimeSpan _nextPollAt;
     private TimeSpan _nextProgressAt;
 
@@ -127,6 +130,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         _result = null;
         _isInterrupted = cancellationToken.IsCancellationRequested;
         _interpreter = new ScenarioInterpreter(scenario, this, _server.Journal, _subject);
+        _hasNews = true;
         using var ticks = new PeriodicTimer(TickInterval, _time);
 
         // On cancellation, cut time jumps short, since the scenario cannot end during one. A shared
@@ -217,6 +221,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                 done.SetResult(new LineOutcome(Sequence: null, reply.Body));
             }
 
+            _hasNews = true;
             _server.Tick();
         });
         return ActionLines.ChangesProcess(line) ? SettleAfterAsync(done.Task) : done.Task;
@@ -300,8 +305,9 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
 
         var now = _time.GetElapsedTime(_start);
-        if (now >= _nextPollAt || interpreter.IsUrgent || _isInterrupted)
+        if (now >= _nextPollAt || interpreter.IsUrgent || _isInterrupted || _hasNews)
         {
+            _hasNews = false;
             interpreter.Advance(cluster, _isInterrupted);
             if (_subject.Name is not null)
             {
