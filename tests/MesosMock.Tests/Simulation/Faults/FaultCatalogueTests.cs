@@ -78,6 +78,18 @@ public sealed class FaultCatalogueTests
         });
     }
 
+    [Fact]
+    public void Every_fault_has_evidence_for_the_manual_or_cites_a_report_in_its_source()
+    {
+        var folder = Path.Combine(Checkout.Root, "src/MesosMock.Simulation/Faults/Catalogue");
+
+        Assert.All(FaultCatalogue.All.Where(fault => !fault.Evidence.Any()), fault =>
+        {
+            var file = Path.Combine(folder, $"{fault.Create!().GetType().Name}.cs");
+            Assert.Contains("// Reported in ", File.ReadAllText(file));
+        });
+    }
+
     private static FaultOptions RuleOf(string id) =>
         new() { Fault = id, Parameters = Preconditions.ParametersFor(id) };
 
