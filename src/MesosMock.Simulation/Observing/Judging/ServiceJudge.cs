@@ -224,8 +224,8 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             return;
         }
 
-        var twice = _rulings.Where(one => one.Difference is
-            { Kind: DifferenceKind.Twice, Tasks: [.., { IsLaunchedAmidFailure: true }] });
+        var twice = _rulings.Where(one => one.Difference.Kind == DifferenceKind.Twice
+            && one.Difference.Tasks is [.., { IsLaunchedAmidFailure: true }]);
         foreach (var (difference, ruling) in twice)
         {
             var isReturn = difference.Tasks.Any(ServiceDifferences.HasComeBack);
