@@ -224,8 +224,11 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             return;
         }
 
+        // Amid a framework's start, a baseline does not know how many equal tasks an app wants.
         var twice = _rulings.Where(one => one.Difference.Kind == DifferenceKind.Twice
-            && one.Difference.Tasks is [.., { IsLaunchedAmidFailure: true }]);
+            && one.Difference.Tasks is [var oldest, .., { IsLaunchedAmidFailure: true }]
+            && oldest.RanAt < Baseline.At
+            && !rules.MayBeStarting(one.Difference.App));
         foreach (var (difference, ruling) in twice)
         {
             var isReturn = difference.Tasks.Any(ServiceDifferences.HasComeBack);

@@ -428,7 +428,7 @@ internal sealed record ServiceRules(
 
     /// <summary>An app that has long had its tasks does not start because another one does.
     /// </summary>
-    private bool MayBeStarting(AppState app) => Baseline.MayGrow
+    public bool MayBeStarting(AppState app) => Baseline.MayGrow
         && (Baseline.Apps.Count == 1 || app.Before.Tasks is not [.., var newest]
             || Baseline.At - newest.LaunchedAt
                 < 2 * Steadiness.LearningTime * Simulator.Clock.Speed);
