@@ -182,19 +182,33 @@ public sealed class ExperimentTests
         Assert.Contains("has not recovered; press Ctrl-R", console.Press("Space").Screen);
     }
 
-    [Theory]
-    [InlineData(Leak.AgentOfDroppedTask)]
-    [InlineData(Leak.PlaceOfUnreachableJob)]
-    public async Task The_export_of_what_the_repetitions_have_found_shows_the_bug(Leak leak)
+    [Fact]
+    public async Task The_export_of_what_the_repetitions_have_found_shows_the_bug()
     {
-        var console = Open(MixedFramework.Start(leak));
+        var console = Open(MixedFramework.Start(Leak.AgentOfDroppedTask));
         Follow(console);
-        console.Press("N").Wait(1);
 
         await RepetitionExportTests.AssertTellsApartAsync(
             console.Run.ExportFailed(),
-            MixedFramework.TraitsOf(leak),
+            MixedFramework.TraitsOf(Leak.AgentOfDroppedTask),
             MixedFramework.TraitsOf(Leak.None));
+    }
+
+    /// <summary>One partition has hit three jobs here, and a scenario cannot place as many on one
+    /// agent.</summary>
+    [Fact]
+    public async Task The_export_of_a_stopped_queue_earns_no_plain_pass_with_the_bug()
+    {
+        var console = Open(MixedFramework.Start(Leak.PlaceOfUnreachableJob));
+        Follow(console);
+        console.Press("N").Wait(1);
+
+        var result = await HandRun.PlayAsync(
+            console.Run.ExportFailed(), MixedFramework.TraitsOf(Leak.PlaceOfUnreachableJob));
+
+        Assert.True(
+            result is { Verdict: Verdict.Fail } or { Unverified.Count: > 0 },
+            TextReport.Summarize(result));
     }
 
     [Theory]

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
@@ -33,6 +34,44 @@ public sealed class RepetitionExportTests
         }
 
         await AssertTellsApartAsync(run.ExportFailed(), buggy, new());
+    }
+
+    [Fact]
+    public async Task A_queue_that_loses_a_place_at_each_partition_fails_the_export()
+    {
+        var run = MixedFramework.Start(Leak.PlaceOfUnreachableJob);
+        run.Act("expect set apps.job.constant_flow=true", 0);
+        while (run.Stories.All(story => story.Verdict == Verdict.Pass))
+        {
+            var job = AwaitLoneJob();
+            run.Act($"agents partition task({job}) --detect 0.1s --return-after 5s", 5);
+            while (run.Wait(1).EndedAt is null)
+            {
+                Assert.True(run.Runner.Now < TimeSpan.FromHours(1), run.Stories[^1].End);
+            }
+        }
+
+        Assert.True(run.Stories.Count > 1, run.Stories[0].End);
+        await AssertTellsApartAsync(
+            run.ExportFailed(),
+            MixedFramework.TraitsOf(Leak.PlaceOfUnreachableJob),
+            MixedFramework.TraitsOf(Leak.None));
+
+        string AwaitLoneJob()
+        {
+            while (true)
+            {
+                Assert.True(run.Runner.Now < TimeSpan.FromHours(1), "no job runs alone");
+                run.Wait(0.5);
+                var jobs = run.Cluster.View.Frameworks[0].Tasks
+                    .Where(task => task.Info.Name.StartsWith("job"))
+                    .GroupBy(task => task.AgentId);
+                if (jobs.LastOrDefault(ofAgent => ofAgent.Count() == 1) is { } lone)
+                {
+                    return lone.Single().Id.Value;
+                }
+            }
+        }
     }
 
     [Theory]
