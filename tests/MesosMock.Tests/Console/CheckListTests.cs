@@ -21,7 +21,7 @@ public sealed class CheckListTests
     {
         var screen = Open().Press("X").Screen;
 
-        Assert.Matches(@"stream-closed +The master ends the event stream\.", screen);
+        Assert.Matches(@"stream-closed +not played +The master ends the event stream\.", screen);
         Assert.Matches("scheduler-restart +◌ n/a +it needs a process", screen);
     }
 

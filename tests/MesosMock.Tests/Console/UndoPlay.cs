@@ -184,7 +184,7 @@ internal sealed partial class UndoPlay
         }
 
         var share = $"failing {percent}% of tasks";
-        var badge = seconds <= 10 ? $"{share} once" : $"{share} every 10s";
+        var badge = seconds <= 10 ? $"{share} (services: once)" : $"{share} every 10s";
         var ratio = new Switch("ratio set", "", badge) { Slot = "ratio" };
         if (seconds is { } length)
         {
