@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using MesosMock.Tests.Console;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Stories;
