@@ -23,7 +23,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     // calls of a busy framework get most of the loop's time.
     private const int PauseFactor = 4;
 
-    // An evaluation reads every task, at about 2 µs each. With pauses of a tick at most,
+    // An evaluation reads every task, at about 2 microseconds each. With pauses of 50 ms,
     // evaluations took four fifths of the loop's time at 20,000 tasks, and delayed the framework.
     private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(50);
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
