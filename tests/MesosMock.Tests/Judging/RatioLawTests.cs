@@ -216,7 +216,7 @@ public sealed class RatioLawTests
             if (Console.Run.Cluster.View.Now - _journal.OldestGap is { TotalSeconds: >= 1 } age)
             {
                 var whole = TimeSpan.FromSeconds(Math.Floor(age.TotalSeconds));
-                Assert.Matches($@" for {SpanText.Rough(whole)}\b", line);
+                Assert.Matches($@" for (up to )?{SpanText.Rough(whole)}\b", line);
             }
         }
     }
