@@ -205,7 +205,9 @@ public sealed class StoryComparisonTests
 
         var text = run.ExportFailed();
 
-        Assert.Contains("[told]\nwork-1 = [\"FAILED\", \"FAILED\", \"FAILED\"]\n\n", text);
+        Assert.Contains(
+            "[told]\nwork-1 = [\"FAILED\", \"FAILED\", \"FAILED\"]\nwork-2 = [\"FAILED\"]\n\n",
+            text);
         Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(text, traits)).Verdict);
         Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, Bug.None)).Verdict);
     }
