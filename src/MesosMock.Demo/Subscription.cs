@@ -115,7 +115,7 @@ internal sealed class Subscription : IDisposable
     {
         var connection = new Connection(_master, _loop.Time);
         _connection = connection;
-        var (reason, retryAfter) = await connection.RunAsync(FrameworkId, PostEventAsync)
+        var (reason, retryAfter) = await connection.RunAsync(FrameworkId, PostEventsAsync)
             .ConfigureAwait(false);
         _loop.Post(() =>
         {
@@ -127,10 +127,10 @@ internal sealed class Subscription : IDisposable
             connection.Dispose();
         });
 
-        Task PostEventAsync(JsonElement message) => _loop.PostAsync(() =>
+        Task PostEventsAsync(List<JsonElement> messages) => _loop.PostAsync(() =>
         {
             // Events of a closed stream are out of date.
-            if (_connection == connection)
+            foreach (var message in messages.TakeWhile(_ => _connection == connection))
             {
                 OnEvent(message, connection);
             }

@@ -7,6 +7,8 @@ namespace MesosMock.Demo.MesosApi;
 /// <param name="time">Real time, because heartbeats follow it.</param>
 internal sealed class Connection(MasterClient client, TimeProvider time) : IDisposable
 {
+    private const int EventsAtOnceMax = 1000;
+
     private readonly CancellationTokenSource _stop = new();
     private readonly long _openedAt = time.GetTimestamp();
     private long _lastReadAt = time.GetTimestamp();
@@ -25,10 +27,10 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
 
     /// <summary>Opens the stream and reads it until it ends.</summary>
     /// <param name="frameworkId">Our ID; null before the first registration.</param>
-    /// <param name="onEvent">Handles each event; the next one is read after that.</param>
+    /// <param name="onEvents">Handles the events that have arrived together.</param>
     /// <returns>Why the stream ended, and how long to wait before a retry.</returns>
     public async Task<(string Reason, TimeSpan? RetryAfter)> RunAsync(
-        string? frameworkId, Func<JsonElement, Task> onEvent)
+        string? frameworkId, Func<List<JsonElement>, Task> onEvents)
     {
         try
         {
@@ -44,7 +46,7 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
             StreamId = MasterClient.StreamIdOf(response);
             await using var body = await response.Content.ReadAsStreamAsync(_stop.Token)
                 .ConfigureAwait(false);
-            await ReadAsync(body, onEvent).ConfigureAwait(false);
+            await ReadAsync(body, onEvents).ConfigureAwait(false);
             return ("the stream ended", null);
         }
         catch (OperationCanceledException)
@@ -64,15 +66,30 @@ internal sealed class Connection(MasterClient client, TimeProvider time) : IDisp
 
     public void Dispose() => _stop.Dispose();
 
-    private async Task ReadAsync(Stream body, Func<JsonElement, Task> onEvent)
+    /// <summary>Passes on all events that have arrived at once. A framework that acted between them
+    /// would replace a lost task on an offer that the next event rescinds.</summary>
+    private async Task ReadAsync(Stream body, Func<List<JsonElement>, Task> onEvents)
     {
         var reader = new RecordReader(
             body, () => Volatile.Write(ref _lastReadAt, time.GetTimestamp()));
-        while (await reader.ReadAsync(_stop.Token).ConfigureAwait(false) is { } record)
+        List<JsonElement> arrived = [];
+        var next = ReadEventAsync(reader);
+        while (await next.ConfigureAwait(false) is { } message)
         {
-            using var document = JsonDocument.Parse(record);
-            await onEvent(document.RootElement.Clone()).WaitAsync(_stop.Token)
-                .ConfigureAwait(false);
+            arrived.Add(message);
+            next = ReadEventAsync(reader);
+            var hasArrived = next is { IsCompletedSuccessfully: true, Result: not null };
+            if (!hasArrived || arrived.Count == EventsAtOnceMax)
+            {
+                await onEvents(arrived).WaitAsync(_stop.Token).ConfigureAwait(false);
+                arrived = [];
+            }
         }
     }
+
+    /// <returns>Null at the end of the stream.</returns>
+    private async Task<JsonElement?> ReadEventAsync(RecordReader reader) =>
+        await reader.ReadAsync(_stop.Token).ConfigureAwait(false) is { } record
+            ? JsonElement.Parse(record)
+            : null;
 }

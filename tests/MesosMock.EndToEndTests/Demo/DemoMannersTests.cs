@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace MesosMock.EndToEndTests.Demo;
 
 /// <summary>Tests the demo framework's behaviour, apart from surviving faults.</summary>
@@ -58,6 +60,46 @@ public sealed class DemoMannersTests
         Assert.Equal(givesUp, log.Contains("disconnected: no SUBSCRIBED came"));
     }
 
+    /// <summary>A tick between the events would launch on the offer that is rescinded.</summary>
+    [Theory]
+    [InlineData("")]
+    [InlineData("3\nbad")]
+    [InlineData("no length")]
+    public async Task The_demo_handles_all_events_that_have_arrived_before_its_next_tick(string end)
+    {
+        string[] events =
+        [
+            """{"type":"SUBSCRIBED","subscribed":{"framework_id":{"value":"f-1"}}}""",
+            """{"type":"UPDATE"}""",
+            """{"type":"RESCIND"}""",
+        ];
+        var stream = string.Concat(events.Select(one => $"{one.Length}\n{one}")) + end;
+        using var http = new HttpClient(new MasterThatSends(stream));
+        using var stop = new CancellationTokenSource(Patience.Max);
+        var loop = new MesosMock.Demo.EventLoop(new TestClock(), () => 1);
+        List<string> handled = [];
+        using var subscription = new MesosMock.Demo.Subscription(
+            new() { Master = new("http://127.0.0.1:1") }, http, loop, OnEvent, _ => { });
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(
+            () => loop.RunAsync(subscription.Tick, stop.Token));
+
+        Assert.Equal(["SUBSCRIBED", "UPDATE", "RESCIND", "tick"], handled);
+
+        void OnEvent(string type, JsonElement message, MesosMock.Demo.MesosApi.Outbox outbox)
+        {
+            handled.Add(type);
+            if (type == "UPDATE")
+            {
+                loop.Post(() => handled.Add("tick"));
+            }
+            else if (type == "RESCIND")
+            {
+                loop.Post(stop.Cancel);
+            }
+        }
+    }
+
     private static async Task<int> TasksOnAsync(DemoWorld world, string agent) =>
         (await world.StateAsync("agents")).GetProperty("agents").EnumerateArray()
             .Where(one => one.GetProperty("id").GetString()!.EndsWith(
@@ -69,6 +111,13 @@ public sealed class DemoMannersTests
             .. (await world.StateAsync("frameworks")).GetProperty("frameworks").EnumerateArray()
                 .Select(one => one.GetProperty("id").GetString()!),
         ];
+
+    private sealed class MasterThatSends(string stream) : HttpMessageHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken) =>
+            Task.FromResult(new HttpResponseMessage { Content = new StringContent(stream) });
+    }
 
     private sealed class SilentMaster : HttpMessageHandler
     {

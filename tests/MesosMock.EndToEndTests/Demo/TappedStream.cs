@@ -2,8 +2,8 @@ using System.Text;
 
 namespace MesosMock.EndToEndTests.Demo;
 
-/// <summary>Wraps a framework's event stream to observe its progress: the framework reads more only
-/// after handling what it has read.</summary>
+/// <summary>Wraps a framework's event stream to observe its progress: the framework is at most one
+/// read ahead of what it has handled.</summary>
 internal sealed class TappedStream(Stream events) : MemoryStream
 {
     private const string Heartbeat = "HEARTBEAT";
