@@ -30,8 +30,7 @@ internal static class FindingText
     }
 
     /// <summary>All details of a finding, in lines that are safe for a terminal.</summary>
-    public static IEnumerable<(Tone Tone, string Text)> LinesOf(
-        Finding finding, IClusterJournal? journal)
+    public static IEnumerable<(Tone Tone, string Text)> LinesOf(Finding finding)
     {
         yield return (ToneOf(finding), MessageOf(finding));
         yield return (Tone.Text, $"remedy: {finding.Remedy}");
@@ -41,7 +40,7 @@ internal static class FindingText
             yield return (Tone.Dim, "evidence:");
         }
 
-        foreach (var (tone, text) in EvidenceOf(finding, journal))
+        foreach (var (tone, text) in EvidenceOf(finding))
         {
             yield return (tone, $"  {text}");
         }
@@ -49,12 +48,12 @@ internal static class FindingText
         yield return (Tone.Dim, $"found {OccurrencesOf(finding)}");
     }
 
-    public static IEnumerable<(Tone Tone, string Text)> EvidenceOf(
-        Finding finding, IClusterJournal? journal)
+    public static IEnumerable<(Tone Tone, string Text)> EvidenceOf(Finding finding)
     {
         foreach (var sequence in finding.Evidence)
         {
-            if (JournalTrail.FindEntry(sequence, journal) is { } entry)
+            var entry = finding.Entries.FirstOrDefault(kept => kept.Sequence == sequence);
+            if (entry.Sequence == sequence)
             {
                 yield return (JournalTrail.ToneOf(entry), JournalTrail.LineOf(entry));
             }

@@ -33,13 +33,6 @@ internal static class JournalTrail
         return [entry, .. chain.Skip(1).Where(cause => cause.Kind != JournalKind.Timer)];
     }
 
-    /// <summary>The entry with a number; null if the journal no longer has it.</summary>
-    public static JournalEntry? FindEntry(long sequence, IClusterJournal? journal)
-    {
-        var entries = journal?.Read(after: sequence - 1, 1);
-        return entries is [var entry] && entry.Sequence == sequence ? entry : null;
-    }
-
     public static IReadOnlyList<JournalEntry> FindNewest(
         IClusterJournal journal, int countMax, Func<JournalEntry, bool> fits)
     {
@@ -139,6 +132,13 @@ internal static class JournalTrail
         JournalKind.Event => TaskStateText.ProblemToneOf(entry.State),
         _ => Tone.Text,
     };
+
+    /// <summary>The entry with a number; null if the journal no longer has it.</summary>
+    private static JournalEntry? FindEntry(long sequence, IClusterJournal journal)
+    {
+        var entries = journal.Read(after: sequence - 1, 1);
+        return entries is [var entry] && entry.Sequence == sequence ? entry : null;
+    }
 
     /// <summary>
     /// Whether a journal entry belongs to the history of a task, agent or framework. Heartbeats and

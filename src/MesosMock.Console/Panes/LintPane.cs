@@ -1,13 +1,13 @@
 namespace MesosMock.Console.Panes;
 
 /// <summary>Lists the frameworks' mistakes, the worst first.</summary>
-internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
+internal sealed class LintPane(TimelinePane timeline)
     : TablePane<Finding>('9', "Lint", targets: null)
 {
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
     private bool _hasFinding;
     private int _width;
-    private (Finding? Finding, long End, int Width) _detailMadeFor;
+    private (Finding? Finding, int Width) _detailMadeFor;
     private (Tone Tone, string Text)[] _detail = [];
 
     // The number of findings of each rule and framework.
@@ -105,12 +105,11 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
 
     protected override bool WriteDetail(Finding row, int index, TextLine line)
     {
-        var journalEnd = sources.Journal?.Last ?? 0;
-        var wanted = (row, journalEnd, _width);
+        var wanted = (row, _width);
         if (_detailMadeFor != wanted)
         {
             _detailMadeFor = wanted;
-            _detail = [.. FindingText.LinesOf(row, sources.Journal).SelectMany(Wrap)];
+            _detail = [.. FindingText.LinesOf(row).SelectMany(Wrap)];
         }
 
         if (index < _detail.Length)
@@ -152,7 +151,7 @@ internal sealed class LintPane(ConsoleSources sources, TimelinePane timeline)
     protected override void Describe(Finding row, ConsoleContext context)
     {
         var page = new DescriptionPage(FindingText.TitleOf(row));
-        var evidence = FindingText.EvidenceOf(row, sources.Journal);
+        var evidence = FindingText.EvidenceOf(row);
         page.AddFact("Message", FindingText.MessageOf(row));
         page.AddFact("Remedy", row.Remedy);
         page.AddFact("Rule", row.Rule);

@@ -18,7 +18,7 @@ internal static class PaneTable
             ratios,
             new TrafficPane(sources),
             timeline,
-            new LintPane(sources, timeline),
+            new LintPane(timeline),
             new OutputPane(),
         ];
     }

@@ -101,7 +101,7 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
                 return new ProvenFinding(finding, Evidence: []);
             }
 
-            var evidence = finding.Evidence.SelectMany(Find).Select(EvidenceOf);
+            var evidence = finding.Entries.Select(EvidenceOf);
             return new ProvenFinding(finding, [.. evidence]) { IsLate = hasOldEvidence };
         }
     }
@@ -122,14 +122,6 @@ internal sealed class JournalCursor(IClusterJournal journal, long after)
             .. notes.TakeLast(1),
         ];
         return [.. decisive.Select(entry => entry.Sequence)];
-    }
-
-    /// <returns>Empty if the journal has dropped the entry.</returns>
-    private JournalEntry[] Find(long sequence)
-    {
-        var count = journal.Read(sequence - 1, _buffer.AsSpan(0, 1));
-        var entry = _buffer[0];
-        return count == 1 && entry.Sequence == sequence ? [entry] : [];
     }
 
     public static Evidence EvidenceOf(JournalEntry entry)

@@ -80,7 +80,7 @@ internal sealed class LintHandlers(EndpointServices services)
         return Glob.FindProblem(framework.Text);
     }
 
-    private void Write(Finding finding, Utf8JsonWriter json)
+    private static void Write(Finding finding, Utf8JsonWriter json)
     {
         json.WriteString("rule"u8, finding.Rule);
         json.WriteString("severity"u8, Severities.NameOf(finding.Severity));
@@ -95,14 +95,9 @@ internal sealed class LintHandlers(EndpointServices services)
         json.WriteBoolean("ignored"u8, finding.IsIgnored);
         json.WriteNumbers("evidence", finding.Evidence);
         json.WriteStartArray("entries"u8);
-        foreach (var sequence in finding.Evidence)
+        foreach (var entry in finding.Entries)
         {
-            var entries = services.Journal.Read(after: sequence - 1, limit: 1, JournalQuery.All);
-            var isStillInJournal = entries.Count == 1 && entries[0].Sequence == sequence;
-            if (isStillInJournal)
-            {
-                JournalJson.Write(entries[0], json);
-            }
+            JournalJson.Write(entry, json);
         }
 
         json.WriteEndArray();

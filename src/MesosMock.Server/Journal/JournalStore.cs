@@ -101,6 +101,16 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
         Watcher?.Invoke(entry);
     }
 
+    public JournalEntry? Find(long sequence)
+    {
+        lock (_lock)
+        {
+            return sequence <= Last && IndexOf(sequence) is >= 0 and var index
+                ? _entries[index]
+                : null;
+        }
+    }
+
     public int Read(long after, Span<JournalEntry> entries)
     {
         lock (_lock)

@@ -196,6 +196,9 @@ internal interface IJournal
     /// <summary>Stores an entry. Called while the simulator works, so it must be quick.</summary>
     /// <param name="entry">The next entry; numbers only grow.</param>
     void Add(in JournalEntry entry);
+
+    /// <summary>The entry with a number; null if it is not kept.</summary>
+    JournalEntry? Find(long sequence) => null;
 }
 
 /// <summary>Formats journal entries as text, only when they are read.</summary>

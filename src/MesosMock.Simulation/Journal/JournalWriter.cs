@@ -25,6 +25,9 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 
     public TaskNames TaskNames { get; } = new();
 
+    /// <inheritdoc cref="IJournal.Find"/>
+    public JournalEntry? Find(long sequence) => journal?.Find(sequence);
+
     /// <summary>A timer fires; it is journalled as soon as it has an effect.</summary>
     public void BeginTimer(Timer timer)
     {

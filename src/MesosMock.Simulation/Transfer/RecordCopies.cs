@@ -46,6 +46,7 @@ internal static class RecordCopies
         Last = codec.Number(source?.Last),
         LastEntry = codec.Number(source?.LastEntry),
         Evidence = codec.List(source?.Evidence, (part, item) => part.Number<long>(item)),
+        Entries = codec.List(source?.Entries, Of),
         IsIgnored = codec.Flag(source?.IsIgnored),
         Waited = codec.Number(source?.Waited),
     };

@@ -78,13 +78,13 @@ public sealed class LintPaneTests : IDisposable
     }
 
     [Fact]
-    public void If_lint_evidence_is_evicted_the_console_says_so_and_jumps_to_the_finding()
+    public void A_finding_keeps_evidence_that_the_journal_drops_and_the_jump_goes_to_the_finding()
     {
         CallWithoutStreamId(_shop);
         var console = Open();
         _journal.Entries.RemoveAll(entry => entry.Kind != JournalKind.Lint);
 
-        Assert.Matches(@"entry \d+ is no longer in the journal", console.Press("9").Screen());
+        Assert.Matches("evidence:.*\n.* call .*REVIVE", console.Press("9").Screen());
         Assert.Matches("▸.* lint +error CALL-STREAM-ID", console.Press("x", "c").Screen());
     }
 

@@ -24,6 +24,17 @@ public sealed class JournalStoreTests
         Assert.Equal(7, journal.Last);
     }
 
+    [Fact]
+    public void An_entry_is_found_by_its_number_only_while_it_is_kept()
+    {
+        using var journal = new JournalStore(5, null, TimeProvider.System);
+        Fill(journal, 7);
+
+        var found = Enumerable.Range(0, 10).Select(number => journal.Find(number)?.Sequence);
+
+        Assert.Equal([null, null, null, 3, 4, 5, 6, 7, null, null], found);
+    }
+
     [Theory]
     [InlineData(100, 16)]
     [InlineData(10, 10)]

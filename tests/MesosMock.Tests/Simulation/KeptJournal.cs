@@ -10,6 +10,12 @@ internal sealed class KeptJournal : IJournal, IClusterJournal
 
     public void Add(in JournalEntry entry) => Entries.Add(entry);
 
+    public JournalEntry? Find(long sequence)
+    {
+        var index = Entries.FindLastIndex(entry => entry.Sequence == sequence);
+        return index < 0 ? null : Entries[index];
+    }
+
     public int Read(long after, Span<JournalEntry> entries)
     {
         var first = Entries.FindLastIndex(entry => entry.Sequence <= after) + 1;

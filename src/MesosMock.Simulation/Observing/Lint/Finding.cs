@@ -80,6 +80,10 @@ internal sealed record Finding
     /// order.</summary>
     public required IReadOnlyList<long> Evidence { get; init; }
 
+    /// <summary>Copies of those entries, since the journal drops them in time. An entry that it had
+    /// dropped before the finding is missing.</summary>
+    public IReadOnlyList<JournalEntry> Entries { get; init; } = [];
+
     /// <summary>Whether <c>[lint] ignore</c> names the finding, which is then listed but fails
     /// nothing.</summary>
     public required bool IsIgnored { get; init; }

@@ -72,7 +72,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             _lowestRank = Math.Min(_lowestRank, RankOf(finding));
         }
 
-        _kept[key] = finding;
+        _kept[key] = isNews ? finding with { Entries = CopyEntries(finding.Evidence) } : finding;
         var isWorthLogging = isNews || finding.Count is 10 or 100 or 1000;
         if (isWorthLogging && !finding.IsIgnored)
         {
@@ -126,6 +126,14 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         finding.IsIgnored ? IgnoredRank : (int)finding.Severity;
 
     private static string Truncate(string text) => TextLengths.Clip(text, TextLengthMax);
+
+    /// <summary>Everybody may read a finding, and its size has a bound.</summary>
+    private JournalEntry[] CopyEntries(IReadOnlyList<long> evidence) =>
+    [
+        .. evidence.Select(simulator.Journal.Find).OfType<JournalEntry>()
+            .Select(entry => entry.WithoutPrivateParts() with { LaunchedNames = [] })
+            .Select(entry => LargeEntries.Clip(entry, TextLengthMax)),
+    ];
 
     private LintView CreateView()
     {
