@@ -448,7 +448,7 @@ internal sealed class MasterServer : IAsyncDisposable
             Scheduler = options.Scheduler is { } scheduler
                 ? new SchedulerDriver(scheduler, cluster.Simulator, lint)
                 : null,
-            Files = new FileEffects(options.SaveRatios, options.SaveExpectation, journal),
+            Files = new FileEffects(options.SaveRatios, options.SaveExpectation, journal, failures),
         };
         opened.Add(loop);
         var streams = new StreamContext(

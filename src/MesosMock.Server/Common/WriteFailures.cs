@@ -43,12 +43,12 @@ internal sealed class WriteFailures
         Logger.WriteFailed(failure.Text);
     }
 
-    /// <summary>Forgets the failure of a file that is whole again.</summary>
-    public void Remove(RunFile file)
+    /// <summary>Forgets the failure of a file that is whole again, or begins anew.</summary>
+    public void Remove(RunFile file, string path)
     {
         lock (_lock)
         {
-            _all = _all.RemoveAll(failure => failure.File == file);
+            _all = _all.RemoveAll(failure => failure.File == file && failure.Path == path);
         }
     }
 

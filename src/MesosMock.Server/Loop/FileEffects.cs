@@ -5,10 +5,12 @@ namespace MesosMock.Server.Loop;
 /// <param name="saveRatios">Writes ratios into the configuration file; null without one.</param>
 /// <param name="saveExpectation">Does the same for the expectation.</param>
 /// <param name="journal">The journal, which can also be written to a file.</param>
+/// <param name="failures">The run's files that lack something.</param>
 internal sealed class FileEffects(
     Action<IReadOnlyList<SavedRatio>>? saveRatios,
     Action<ExpectationChanges>? saveExpectation,
-    JournalStore journal)
+    JournalStore journal,
+    WriteFailures failures)
 {
     /// <summary>Carries out a simulator effect that needs file I/O.</summary>
     /// <returns>Why the effect failed; null if it succeeded.</returns>
@@ -25,9 +27,14 @@ internal sealed class FileEffects(
                     saveExpectation?.Invoke(changes);
                     return null;
                 case Effect.RecordJournal { FileName: { } name }:
-                    return journal.TryBeginRecord(name)
-                        ? null
-                        : "the journal is recorded already; record stop ends that";
+                    if (!journal.TryBeginRecord(name))
+                    {
+                        return "the journal is recorded already; record stop ends that";
+                    }
+
+                    // The new file has no line yet, so a failure can only be its predecessor's.
+                    failures.Remove(RunFile.Journal, name);
+                    return null;
                 default:
                     return journal.TryEndRecord() ? null : "no record start is active";
             }

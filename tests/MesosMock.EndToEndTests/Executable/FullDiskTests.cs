@@ -79,6 +79,32 @@ public sealed class FullDiskTests : IDisposable
         Assert.Contains(answer, body.GetRawText());
     }
 
+    [LinuxFact(Linux.Files)]
+    public async Task The_notice_of_a_lost_journal_file_ends_when_the_file_is_recorded_anew()
+    {
+        await using var mock = await StartAsync(blocksMax: 8);
+        await mock.Control.DoAsync("record start first");
+        await Patience.UntilAsync(async () =>
+        {
+            await mock.Control.DoAsync("agents add 10");
+            return await HasNoticeAsync() ? null : "the file goes on";
+        });
+
+        var (status, _) = await mock.Control.ActAsync("record start first");
+        Assert.Equal(409, status);
+        Assert.True(await HasNoticeAsync());
+
+        File.Delete(_folder.PathOf("first"));
+        await mock.Control.DoAsync("record start first");
+        Assert.False(await HasNoticeAsync());
+
+        async Task<bool> HasNoticeAsync()
+        {
+            var (_, state) = await mock.Control.GetAsync("state?only=overview");
+            return state.GetProperty("overview").GetProperty("write_failures").GetArrayLength() > 0;
+        }
+    }
+
     [LinuxTheory(Linux.Files)]
     [InlineData("--version")]
     [InlineData("--headless --port 0 --json")]

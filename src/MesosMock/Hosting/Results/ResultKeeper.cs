@@ -147,7 +147,7 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
             return false;
         }
 
-        Failures.Remove(RunFile.Report);
+        Failures.Remove(RunFile.Report, file);
         return true;
     }
 
