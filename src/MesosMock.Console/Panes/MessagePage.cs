@@ -48,7 +48,7 @@ internal sealed class MessagePage(
         void Copy(string text)
         {
             context.Send(new Intent.Copy(text));
-            context.Open(new TextPage("copied", text));
+            context.Open(new TextPage("text to copy", text));
         }
     }
 

@@ -18,7 +18,8 @@ internal static class Clipboard
         ["clip.exe"],
     ];
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(300);
+    // The console stands still for this long if a program hangs.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     private static string? _file;
 
@@ -28,7 +29,7 @@ internal static class Clipboard
     {
         foreach (var program in Programs)
         {
-            if (IsUsable(program[0]) && TryPipeTo(program, text))
+            if (IsUsable(program[0]) && TryPipeTo(program, text, Patience))
             {
                 return (program[0] == "tmux" ? "to tmux's buffer" : "to the clipboard", "");
             }
@@ -50,19 +51,9 @@ internal static class Clipboard
         }
     }
 
-    private static bool IsUsable(string program) => program switch
-    {
-        "tmux" => IsSet("TMUX"),
-        "wl-copy" => IsSet("WAYLAND_DISPLAY"),
-        "xclip" => IsSet("DISPLAY"),
-        "pbcopy" => OperatingSystem.IsMacOS(),
-        _ => OperatingSystem.IsWindows(),
-    };
-
-    private static bool IsSet(string variable) =>
-        Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
-
-    private static bool TryPipeTo(string[] program, string text)
+    /// <summary>Whether a program has taken a text and ended well in time. Those that serve the
+    /// clipboard leave a child for that, so one that still runs has copied nothing yet.</summary>
+    public static bool TryPipeTo(string[] program, string text, TimeSpan patience)
     {
         var start = new ProcessStartInfo(program[0], program[1..])
         {
@@ -76,16 +67,57 @@ internal static class Clipboard
         try
         {
             using var process = Process.Start(start);
-            process?.StandardInput.Write(text);
-            process?.StandardInput.Dispose();
+            if (process is null)
+            {
+                return false;
+            }
 
-            // A program that still runs may be serving the clipboard.
-            return process is not null && (!process.WaitForExit(Patience) || process.ExitCode == 0);
+            // A long text fills the pipe of a program that does not read.
+            var input = process.StandardInput;
+            var writing = Task.Factory.StartNew(
+                () => TryWrite(input, text),
+                CancellationToken.None,
+                TaskCreationOptions.LongRunning,
+                TaskScheduler.Default);
+            if (!process.WaitForExit(patience))
+            {
+                process.Kill(entireProcessTree: true);
+                return false;
+            }
+
+            return process.ExitCode == 0 && writing.Wait(patience) && writing.Result;
         }
-        catch (Exception error) when (error is Win32Exception or IOException)
+        catch (Win32Exception)
         {
-            // This clipboard program is missing or failed: try the next one.
+            // This clipboard program is missing: try the next one.
             return false;
         }
     }
+
+    private static bool TryWrite(StreamWriter input, string text)
+    {
+        try
+        {
+            input.Write(text);
+            input.Dispose();
+            return true;
+        }
+        catch (Exception error) when (error is IOException or ObjectDisposedException)
+        {
+            // The program has ended without the whole text.
+            return false;
+        }
+    }
+
+    private static bool IsUsable(string program) => program switch
+    {
+        "tmux" => IsSet("TMUX"),
+        "wl-copy" => IsSet("WAYLAND_DISPLAY"),
+        "xclip" => IsSet("DISPLAY"),
+        "pbcopy" => OperatingSystem.IsMacOS(),
+        _ => OperatingSystem.IsWindows(),
+    };
+
+    private static bool IsSet(string variable) =>
+        Environment.GetEnvironmentVariable(variable) is { Length: > 0 };
 }
