@@ -44,6 +44,12 @@ internal sealed class TimelineFeed(int rowsMax)
     /// <summary>Number of rows so far, including dropped ones.</summary>
     public long Made { get; private set; }
 
+    /// <summary>The newest journal entry that may lack its row, since it was gone or left out, or
+    /// its row was dropped; 0 for none.</summary>
+    public long LastMissed { get; private set; }
+
+    public void Miss(long sequence) => LastMissed = Math.Max(LastMissed, sequence);
+
     /// <summary>Rebuilds the timeline with all journal entries, or with the important ones
     /// only.</summary>
     public void Begin(bool isAll)
@@ -54,6 +60,7 @@ internal sealed class TimelineFeed(int rowsMax)
         _states.Clear();
         _pendingAction = null;
         Made = 0;
+        LastMissed = 0;
     }
 
     public void Add(ReadOnlySpan<JournalEntry> entries, bool withoutFrequent = false)
@@ -62,6 +69,7 @@ internal sealed class TimelineFeed(int rowsMax)
         {
             if (withoutFrequent && IsFrequent(entry))
             {
+                Miss(IsNotable(entry) ? entry.Sequence : 0);
                 continue;
             }
 
@@ -84,10 +92,13 @@ internal sealed class TimelineFeed(int rowsMax)
             var newerHalf = (rowsMax + 1) / 2;
             var older = _rows.SkipLast(newerHalf);
             var frequent = older.Where(row => IsFrequent(row.Entry)).Take(excess).ToHashSet();
+            Miss(frequent.Max(row => (long?)row.Entry.Sequence) ?? 0);
             _rows.RemoveAll(frequent.Contains);
         }
 
-        _rows.RemoveRange(0, _rows.Count - rowsMax);
+        var dropped = _rows.Count - rowsMax;
+        Miss(dropped > 0 ? _rows[dropped - 1].Entry.Sequence : 0);
+        _rows.RemoveRange(0, dropped);
     }
 
     private void AddEntry(in JournalEntry entry)

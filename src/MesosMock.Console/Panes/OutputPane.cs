@@ -25,6 +25,10 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
     private IReadOnlyList<OutputLine> _lines = [];
     private Dictionary<long, OutputRow[]> _rowsByLine = [];
 
+    // The story that the user has opened last. Its own lines stand before the newest ones.
+    private StoryId? _opened;
+    private (IReadOnlyList<OutputLine>? OfStory, IReadOnlyList<OutputLine>? Newest) _linesMadeOf;
+
     public override bool Follows => true;
 
     public override bool IsListed => _hasProcess;
@@ -57,7 +61,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
             : new("no output", "start the mock with your framework's command after --");
 
     protected override string MissingRows =>
-        View?.Scheduler?.Output is [{ Number: > 1 } oldest, ..]
+        _lines is [{ Number: > 1 } oldest, ..]
             ? $"{oldest.Number - 1:N0} older lines are not kept"
             : "";
 
@@ -80,6 +84,12 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
     {
         UseFilter("");
         ReleaseRow();
+        _opened = story.Id;
+        if (View is { } view)
+        {
+            Show(RowsOf(view));
+        }
+
         bool IsLater(int place) => Model.RowAt(place).Line.At.LastEntry >= story.FirstEntry;
 
         var first = Enumerable.Range(0, Model.Count).FirstOrDefault(IsLater, Model.Count);
@@ -103,11 +113,13 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
 
     protected override IReadOnlyList<OutputRow> RowsOf(ClusterView view)
     {
-        var lines = view.Scheduler?.Output ?? [];
-        if (!ReferenceEquals(lines, _lines))
+        var newest = view.Scheduler?.Output ?? [];
+        var ofStory = view.Stories.FirstOrDefault(story => story.Id == _opened)?.Excerpt?.Output;
+        if (_linesMadeOf != (ofStory, newest))
         {
-            _lines = lines;
-            _rows = Wrap(lines);
+            _linesMadeOf = (ofStory, newest);
+            _lines = ofStory is null ? newest : Join(ofStory, newest);
+            _rows = Wrap(_lines);
             ChooseTimeColumn();
         }
 
@@ -125,6 +137,26 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
 
     protected override void Describe(OutputRow row, ConsoleContext context) =>
         context.Open(new TextPage(IdOf(row), row.Line.Text));
+
+    /// <summary>A story's lines and the newest ones, with a line for each gap.</summary>
+    private static List<OutputLine> Join(
+        IReadOnlyList<OutputLine> ofStory, IReadOnlyList<OutputLine> newest)
+    {
+        var older = ofStory.TakeWhile(line => newest is [] || line.Number < newest[0].Number);
+        List<OutputLine> lines = [];
+        foreach (var line in older.Concat(newest))
+        {
+            if (lines is [.., var last] && line.Number - last.Number - 1 is > 0 and var missing)
+            {
+                var text = missing == 1 ? "1 line is not kept" : $"{missing:N0} lines are not kept";
+                lines.Add(new(last.Number + 1, OutputSource.Mock, $"… {text}") { At = last.At });
+            }
+
+            lines.Add(line);
+        }
+
+        return lines;
+    }
 
     private static Action<OutputRow, TextLine> OnFirstRow(Action<OutputRow, TextLine> write) =>
         (row, line) =>

@@ -34,7 +34,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
 
     // The story that the user has opened, while the cursor stays on the row with which it begins.
-    private (long Story, TimelineRow Row)? _opened;
+    private (long Story, TimelineRow? Row)? _opened;
 
     private IReadOnlyList<ToneText> _picture = [];
     private (ClusterView? View, Size Room, TimeWindow Window, Instant? Cursor) _pictureMadeFor;
@@ -95,15 +95,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override string RowNoun => "event";
 
-    protected override string MissingRows
-    {
-        get
-        {
-            var rows = _feed.Rows;
-            var lacksFirstEntry = _feed.IsAll && rows.Count > 0 && rows[0].Entry.Sequence > 1;
-            return _feed.Made > rows.Count || lacksFirstEntry ? TableNote.OlderGone : "";
-        }
-    }
+    protected override string MissingRows => _feed.LastMissed > 0 ? TableNote.OlderGone : "";
 
     protected override long Newer
     {
@@ -141,11 +133,17 @@ internal sealed class TimelinePane(ConsoleSources sources)
         }
 
         var selected = Model.TrySelected(out var row) ? row : null;
-        var wanted = (view, room, ChooseWindow(selected, view), selected?.Entry.Time);
+        var story = FindOpened(selected, view);
+        var window = story is null ? ChooseWindow(selected, view) : TimeWindow.Of(story, view);
+
+        // If the list has lost a story's events, its cursor is on a later one.
+        var cursor = selected?.Entry.Time > story?.EndedAt ? null : selected?.Entry.Time;
+        var wanted = (view, room, window, cursor);
         if (_pictureMadeFor != wanted)
         {
             _pictureMadeFor = wanted;
-            _picture = new LanePicture(view, timeline, _pictureMadeFor.Window, pad)
+            var shown = story?.ChoosePicture(timeline, window) ?? timeline;
+            _picture = new LanePicture(view, shown, window, pad)
                 .Draw(room, _pictureMadeFor.Cursor);
         }
 
@@ -165,7 +163,13 @@ internal sealed class TimelinePane(ConsoleSources sources)
         var first = Enumerable.Range(0, Model.Count).FirstOrDefault(IsLater, Model.Count);
         Model.Select(first);
         Model.Top = first;
-        _opened = Model.TrySelected(out var row) ? (story.Sequence, row) : null;
+        _opened = (story.Sequence, Model.TrySelected(out var row) ? row : null);
+        if (_feed.LastMissed >= story.FirstEntry)
+        {
+            context.Notify(
+                "the list lacks events since this story began; the story keeps its steps",
+                Tone.Lost);
+        }
     }
 
     /// <summary>
@@ -199,21 +203,25 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override IReadOnlyList<TimelineRow> RowsOf(ClusterView view) => ReadNew();
 
-    /// <summary>The picture shows the present while the list follows, and else the time around the
-    /// cursor.</summary>
-    private TimeWindow ChooseWindow(TimelineRow? selected, ClusterView view)
+    /// <returns>Null unless the cursor is still where the user has opened a story.</returns>
+    private ActionStory? FindOpened(TimelineRow? selected, ClusterView view)
     {
         if (_opened is var (number, row) && row == selected
             && view.Stories.FirstOrDefault(story => story.Sequence == number) is { } opened)
         {
-            return TimeWindow.Of(opened, view);
+            return opened;
         }
 
         _opened = null;
-        return selected is null || Model.IsAtEnd
+        return null;
+    }
+
+    /// <summary>The picture shows the present while the list follows, and else the time around the
+    /// cursor.</summary>
+    private TimeWindow ChooseWindow(TimelineRow? selected, ClusterView view) =>
+        selected is null || Model.IsAtEnd
             ? TimeWindow.Recent(view)
             : TimeWindow.Around(selected.Entry.Time, view);
-    }
 
     private IReadOnlyList<TimelineRow> ReadNew()
     {
@@ -254,6 +262,11 @@ internal sealed class TimelinePane(ConsoleSources sources)
     {
         var countMax = feed.IsAll ? RowsMax : EntriesMax;
         var lastReadSequence = Math.Max(after, end - countMax);
+        if (lastReadSequence > after)
+        {
+            feed.Miss(lastReadSequence);
+        }
+
         while (lastReadSequence < end)
         {
             var count = sources.Journal?.Read(lastReadSequence, _page) ?? 0;
@@ -263,6 +276,12 @@ internal sealed class TimelinePane(ConsoleSources sources)
             }
 
             var entries = _page.AsSpan(0, count);
+            if (entries[^1].Sequence - lastReadSequence > count)
+            {
+                // The journal has dropped entries, or a remote console has missed some.
+                feed.Miss(entries[^1].Sequence - count);
+            }
+
             lastReadSequence = entries[^1].Sequence;
             var tooNewCount = (int)Math.Clamp(lastReadSequence - end, 0, count);
             var isFarBehind = end - lastReadSequence >= EntriesAtOnceMax;

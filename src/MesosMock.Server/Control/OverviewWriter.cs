@@ -303,7 +303,8 @@ internal sealed class OverviewWriter(
         if (timeline is not null)
         {
             var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
-            new TimelineWriter(view, json, window).Write(timeline);
+            var shown = story?.ChoosePicture(timeline, window) ?? timeline;
+            new TimelineWriter(view, json, window).Write(shown);
         }
     }
 

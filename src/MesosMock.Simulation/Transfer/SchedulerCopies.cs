@@ -35,6 +35,14 @@ internal static class SchedulerCopies
         codec.Number(source?.Resets),
         codec.List(source?.EarlierFrameworks, (part, id) => new(part.Name(id.Value))));
 
+    public static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
+        codec.Number(source?.Number),
+        codec.Number(source?.Source),
+        codec.Text(source?.Text))
+    {
+        At = new(codec.Number(source?.At.Time), codec.Number(source?.At.LastEntry)),
+    };
+
     private static SchedulerView CopyProcess(ViewCodec codec, SchedulerView? source) =>
         new(codec.Text(source?.Command))
         {
@@ -49,14 +57,6 @@ internal static class SchedulerCopies
             Framework = codec.TextOrNull(source?.Framework),
             IsWithheld = codec.Flag(source?.IsWithheld),
         };
-
-    private static OutputLine CopyLine(ViewCodec codec, OutputLine? source) => new(
-        codec.Number(source?.Number),
-        codec.Number(source?.Source),
-        codec.Text(source?.Text))
-    {
-        At = new(codec.Number(source?.At.Time), codec.Number(source?.At.LastEntry)),
-    };
 
     private static MissedAttempt CopyMiss(ViewCodec codec, MissedAttempt? source) => new(
         codec.Text(source?.Difference),

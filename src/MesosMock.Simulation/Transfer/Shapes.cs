@@ -87,6 +87,8 @@ internal static class Shapes
 
     public static readonly Shape<ActionStory> Story = new(StoryCopies.Of);
 
+    public static readonly Shape<StoryExcerpt> Excerpt = new(StoryCopies.CopyExcerpt);
+
     public static readonly Shape<ActionLogView> ActionLog = new(StoryCopies.Of);
 
     public static readonly Shape<LoggedAction> Action = new(StoryCopies.Of);

@@ -51,8 +51,13 @@ internal static class StoryCopies
             Frameworks = codec.List(source?.Frameworks, CopyFramework),
             Failure = codec.PartOrNull(source?.Failure, CopyFailure),
             Apps = codec.List(source?.Apps, (part, item) => part.Text(item)),
+            Excerpt = codec.SharedOrNull(Shapes.Excerpt, source?.Excerpt),
         };
     }
+
+    public static StoryExcerpt CopyExcerpt(ViewCodec codec, StoryExcerpt? source) => new(
+        codec.List(codec.Private(source?.Output), SchedulerCopies.CopyLine),
+        codec.PartOrNull(source?.Picture, TimelineCopies.Of));
 
     public static ActionLogView Of(ViewCodec codec, ActionLogView? source) => new(
         codec.List(source?.Actions, (part, action) => part.Shared(Shapes.Action, action)),

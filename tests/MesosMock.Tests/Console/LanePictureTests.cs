@@ -142,6 +142,32 @@ public sealed class LanePictureTests
         Assert.Matches("▸.* action +✓ task work-0.1 forced", opened);
     }
 
+    [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    public void A_story_keeps_its_picture_and_says_that_the_list_has_lost_its_events()
+    {
+        var traits = new FrameworkTraits(Bug.IgnoresDropped) { Backoff = _ => 0 };
+        var console = new PlayedConsole(120, 35, traits: traits);
+        var story = console.Run.Act("tasks force task(work-0) DROPPED", 150);
+        var window = TimeWindow.Of(story, console.Run.Cluster.View);
+        console.Run.Act("ratio set task_failed=1 --every 1s", 0);
+        while (console.Run.Cluster.ViewForConsole().Timeline!.IncompleteUntil is null)
+        {
+            console.Run.Wait(50);
+        }
+
+        console.Run.Journal.Entries.RemoveRange(0, console.Run.Journal.Entries.Count / 2);
+        console.Wait(0).Terminal.App.Context.GotoStory("timeline", story);
+
+        var screen = console.Screen;
+        Assert.True(console.Run.Cluster.ViewForConsole().Timeline!.IncompleteUntil > window.From);
+        Assert.Matches("work-0 .*━✖·{20,} +missing for", screen);
+        Assert.DoesNotContain("not all are recorded", screen);
+        Assert.DoesNotMatch(@"▲\d\d:", screen);
+        Assert.Contains("older ones are not kept", screen);
+        Assert.Contains("the list lacks events since this story began", screen);
+    }
+
     [Theory]
     [InlineData(40, 10)]
     [InlineData(40, 18)]

@@ -77,6 +77,44 @@ public sealed class OutputTests
         Assert.Matches("TEXT.*\n.▸ [0-9:.]+ late 0 ", screen);
     }
 
+    [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    public void A_story_keeps_its_first_and_last_lines_however_many_follow()
+    {
+        Print([.. Enumerable.Range(0, 100).Select(number => $"early {number}")]);
+        _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
+        Print([.. Enumerable.Range(0, 100).Select(number => $"first {number}")]);
+        _console.Run.Wait(1);
+        Print([.. Enumerable.Range(0, OutputLog.LinesMax).Select(number => $"own {number}")]);
+        _console.Run.Wait(60);
+        Print([.. Enumerable.Range(0, 2 * OutputLog.LinesMax).Select(number => "routine")]);
+
+        var start = _console.Wait(0).Press("W o").Screen;
+        var middle = _console.Press("PageDown PageDown PageDown").Screen;
+        var end = _console.Press("PageDown PageDown").Screen;
+
+        Assert.Matches("▸ [0-9:.]+ first 0 ", start);
+        Assert.DoesNotContain("may be gone", start);
+        Assert.Matches("first 49 .*\n.* 2,000 lines are not kept .*\n.* own 1950 ", middle);
+        Assert.Matches("own 1999 .*\n.* 2,000 lines are not kept .*\n.* routine ", end);
+    }
+
+    [Fact]
+    public void The_lines_that_a_story_keeps_reach_only_the_console_of_the_owner()
+    {
+        _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
+        Print("hunter2");
+        _console.Run.Wait(60);
+        Print([.. Enumerable.Repeat("routine", OutputLog.LinesMax)]);
+
+        Assert.True(IsSentBy(new SnapshotWriter()));
+        Assert.False(IsSentBy(new SnapshotWriter(OwnerGuard.TaskSecrets)));
+
+        bool IsSentBy(SnapshotWriter writer) => writer
+            .Write(new ClusterSnapshot { View = _console.Run.Cluster.View })
+            .Any(piece => piece.Span.IndexOf("hunter2"u8) >= 0);
+    }
+
     [Theory]
     [InlineData("word ")]
     [InlineData("x")]
@@ -119,7 +157,8 @@ public sealed class OutputTests
             _lines.Add(new(_lines.Count + 1, OutputSource.Stdout, text) { At = now });
         }
 
+        OutputLine[] kept = [.. _lines.TakeLast(OutputLog.LinesMax)];
         cluster.Simulator.Observers.Scheduler.Update(
-            SchedulerConsoleTests.Running with { Output = [.. _lines] });
+            SchedulerConsoleTests.Running with { Output = kept });
     }
 }

@@ -168,6 +168,9 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// before a hit.</summary>
     public IReadOnlyList<StoryFramework> Frameworks { get; init; } = [];
 
+    /// <summary>The story's output and picture; null before its first verdict.</summary>
+    public StoryExcerpt? Excerpt { get; init; }
+
     /// <summary>The verdict that people see. A doubt that may still end leaves a story open.
     /// </summary>
     public Verdict ShownVerdict => VerdictSoFar ?? Verdict switch
@@ -214,6 +217,14 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     private StoryHit? MainHit => Source == StorySource.Configuration && Hits is [.., var last]
         ? Hits.FirstOrDefault(hit => hit.IsOpen) ?? last
         : null;
+
+    /// <summary>The timeline for a picture of this story: the cluster's, or else the story's own
+    /// once the cluster's lacks lanes of that time.</summary>
+    public Timeline ChoosePicture(Timeline ofCluster, TimeWindow window) =>
+        ofCluster.IncompleteUntil >= window.From
+        && (EndedAt is not null || Verdict == Verdict.Fail) && Excerpt?.Picture is { } own
+            ? own
+            : ofCluster;
 
     /// <summary>The part of the story from its repair on, as a story of its own; null without a
     /// repair.</summary>

@@ -56,6 +56,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StoryStops Stops { get; } = new(head, simulator);
 
+    public ExcerptDraft Excerpt { get; } = new(head, simulator);
+
     /// <summary>Null while no task or job is missing.</summary>
     public OfferEvidence? Evidence { get; private set; }
 
@@ -120,6 +122,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         IsFollowed = false;
         EndedAt = simulator.Now;
         LastEntry = simulator.Journal.Last;
+        Excerpt.Take(this);
         _view = null;
     }
 
@@ -390,6 +393,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var recoveryBefore = End.FirmRecovery;
         End.OnJudgement(Stops.KeepCause(judgement), changedAt, running);
         Hits.Choose(End.Problem ?? End.Difference, _work?.Services ?? 0);
+        Excerpt.OnJudgement(this);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
         _probeFailedAt = End.Problem?.Output is [_, ..] ? _probeFailedAt ?? simulator.Now : null;
         if (followed.Contains(this))
@@ -424,7 +428,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var draw = text.DescribeNextDraw();
         var countdown = planned?.Describe(simulator.Now) + draw;
         Pending pending = new(owed, delay, planned, countdown, End.Difference);
-        if (!IsFollowed && _view?.Pending == pending && !KeepsFailing)
+        if (!IsFollowed && _view?.Pending == pending && !KeepsFailing
+            && ReferenceEquals(_view.Story.Excerpt, Excerpt.Taken))
         {
             return _view.Story;
         }
@@ -472,6 +477,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             Hits = Hits.Views,
             OpenTasks = _openTasks,
             EndedAt = EndedAt,
+            Excerpt = Excerpt.Taken,
 
             // A late task may have been taken for the replacement of a lost one, so the number of
             // tasks is then exact only where a surplus is the problem.
