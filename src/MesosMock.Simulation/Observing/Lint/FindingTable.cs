@@ -72,7 +72,12 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             _lowestRank = Math.Min(_lowestRank, RankOf(finding));
         }
 
-        _kept[key] = isNews ? finding with { Entries = CopyEntries(finding.Evidence) } : finding;
+        if (isNews)
+        {
+            finding = finding with { Entries = CopyEntries(finding.Evidence) };
+        }
+
+        _kept[key] = finding;
         var isWorthLogging = isNews || finding.Count is 10 or 100 or 1000;
         if (isWorthLogging && !finding.IsIgnored)
         {
