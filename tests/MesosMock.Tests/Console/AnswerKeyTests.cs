@@ -96,6 +96,22 @@ public sealed class AnswerKeyTests
     }
 
     [Fact]
+    public void A_warning_of_the_linter_does_not_take_the_place_of_the_question()
+    {
+        var traits = new FrameworkTraits(Bug.RelaunchesWithoutPause)
+        {
+            AddsAtFailure = failure => $"work-{10 + failure}",
+        };
+        var run = new HandRun(traits, SimulatedGrade.Full().Server);
+
+        run.Act("tasks crash-loop task({task}) --after 1s --for 60s", 160);
+
+        var story = Assert.Single(run.Stories, one => one.IsListed);
+        Assert.StartsWith("lint warning LAUNCH-NO-PAUSE", story.End);
+        Assert.EndsWith(story.Judgement!.Question!.Text, story.Summary);
+    }
+
+    [Fact]
     public void A_story_that_asks_is_the_one_to_replay_and_to_export()
     {
         var view = Ask().Run.Cluster.View;

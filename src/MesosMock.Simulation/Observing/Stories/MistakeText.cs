@@ -13,14 +13,15 @@ internal sealed record MistakeText(Finding? Finding, Lapse? Lapse, Instant Start
     /// <summary>Puts the mistake into the story's last line, even after a recovery or with an
     /// uncertain verdict.</summary>
     /// <returns>Null if there is neither a finding nor a lapse.</returns>
-    public LastLine? AddTo(LastLine line, StoryRecovery recovery, bool hasCountedFailures)
+    public LastLine? AddTo(LastLine line, StoryDecision decision, bool hasCountedFailures)
     {
         if (Describe() is not { } mistake)
         {
             return null;
         }
 
-        var addsNothing = recovery.Outcome is StoryOutcome.Open or StoryOutcome.Unharmed
+        var outcome = decision.Recovery.Outcome;
+        var addsNothing = outcome is StoryOutcome.Open or StoryOutcome.Unharmed
             && !hasCountedFailures;
         var text = addsNothing ? mistake : $"{mistake}; {line.Text}";
         var message = NamesOwner && Finding is { } worst
@@ -28,9 +29,13 @@ internal sealed record MistakeText(Finding? Finding, Lapse? Lapse, Instant Start
             : Finding?.Message ?? text;
         return new(text)
         {
-            Summary = recovery.Outcome == StoryOutcome.Failed
-                ? line.Summary
-                : Lapse?.Text ?? message,
+            Summary = decision.Judgement switch
+            {
+                // The keys for the answers stand below this line.
+                { IsAsked: true, Difference: { } difference } => JudgementText.Ask(difference),
+                _ when outcome == StoryOutcome.Failed => line.Summary,
+                _ => Lapse?.Text ?? message,
+            },
         };
     }
 

@@ -446,7 +446,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var ofRecovery =
             Stops.Cause is { } kept ? new(kept) : text.Describe(decision.Recovery, facts);
         var line = new MistakeText(Worst, _lapse, head.Time, End.NamesOwner)
-            .AddTo(ofRecovery, decision.Recovery, End.HasCountedFailures)
+            .AddTo(ofRecovery, decision, End.HasCountedFailures)
             ?? StoryEndText.AddOwed(ofRecovery, decision, owed);
         var soFar = SoFarLine.Find(decision, facts, End, text.DescribeDifference(), ongoing);
         line = text.Show(line, Stops.Cause is null ? soFar : null, facts);
