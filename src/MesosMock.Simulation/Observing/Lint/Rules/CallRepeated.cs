@@ -19,10 +19,12 @@ internal sealed class CallRepeated() : RepeatRule(CallsMin)
     {
         Id = "CALL-REPEATED",
         Severity = Severity.Warning,
-        Fires = "The master accepts the same call, such as SUPPRESS or ACKNOWLEDGE, 10 times "
-            + "within 15 s; a reconciliation, or a call that is refused, 10 times within 4 s.",
-        Spares = "One accepted call of each type for each offer, other event or REVIVE; growing "
-            + "pauses; MESSAGE; SUBSCRIBE, KILL and REVIVE, which have their own rules.",
+        Fires = "A framework sends the same call, such as SUPPRESS or ACKNOWLEDGE, 10 times within "
+            + "15 s. A reconciliation, or a call that the master refuses, must come 10 times "
+            + "within 4 s.",
+        Spares = "Calls that follow an offer, another event or a REVIVE, each of which excuses one "
+            + "call of each type; calls with growing pauses; MESSAGE; SUBSCRIBE, KILL and REVIVE, "
+            + "which have their own rules.",
         Remedy = "Remember that a call was sent. If it has to be repeated, use backoff.",
         Source = HttpApi,
         DependsOnTime = true,

@@ -6,8 +6,9 @@ internal sealed class CallStreamId : FrameworkRule
     {
         Id = "CALL-STREAM-ID",
         Severity = Severity.Error,
-        Fires = "A call has no Mesos-Stream-Id, or still has an old one 2 s after a new "
-            + "SUBSCRIBED, or answers an offer of the new stream with an old one.",
+        Fires = "A call has no Mesos-Stream-Id, or has the id of an old stream. An old id counts "
+            + "from 2 s after the new SUBSCRIBED, or at once if the call answers an offer of the "
+            + "new stream.",
         Spares = "A call in flight; a call of a scheduler that another one has replaced.",
         Remedy = "Take Mesos-Stream-Id from the response to the newest SUBSCRIBE, and send it with "
             + "all other calls.",

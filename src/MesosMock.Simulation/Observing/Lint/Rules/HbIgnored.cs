@@ -13,8 +13,8 @@ internal sealed class HbIgnored : FrameworkRule
     {
         Id = "HB-IGNORED",
         Severity = Severity.Error,
-        Fires = "A framework keeps a stream without heartbeats for 5 intervals plus 5 s. This is a "
-            + "warning until 90 s have passed.",
+        Fires = "A framework keeps its stream open although no heartbeat has come for 5 intervals "
+            + "plus 5 s. The finding is a warning at first, and an error after 90 s.",
         Spares = "Heartbeats arrive; the framework has closed the stream, or tries to subscribe.",
         Remedy = "Subscribe again after 5 missed heartbeats; SUBSCRIBED has "
             + "heartbeat_interval_seconds.",

@@ -15,8 +15,9 @@ internal sealed class KillEnded : FrameworkRule
     {
         Id = "KILL-ENDED",
         Severity = Severity.Warning,
-        Fires = "A task gets three KILLs after a terminal state or TASK_UNKNOWN was sent for it. "
-            + "One is enough if it repeats a KILL more than 10 s after an acknowledged end.",
+        Fires = "A task gets three KILLs after a terminal state or TASK_UNKNOWN was sent for it. A "
+            + "single KILL is enough if the framework has killed the task before, has acknowledged "
+            + "its end, and that end was more than 10 s ago.",
         Spares = "KILLs in flight; a lost task that may come back; one retry of a refused KILL, or "
             + "after a new subscription.",
         Remedy = "Stop repeating a KILL at every terminal state, and at TASK_UNKNOWN. An unknown "

@@ -13,8 +13,8 @@ internal sealed class KillForgotten : FrameworkRule
     {
         Id = "KILL-FORGOTTEN",
         Severity = Severity.Error,
-        Fires = "A KILL was lost, the task runs for 2 more min, and no KILL follows. The first "
-            + "RECONCILE of the task restarts that time.",
+        Fires = "A KILL was lost, the task runs for 2 more min, and no KILL follows. If the "
+            + "framework reconciles the task, the 2 min count from its first such RECONCILE.",
         Spares = "The task is being killed, however slowly; a fault affected a RECONCILE.",
         Remedy = "Retry a KILL with backoff until you get a terminal state. RECONCILE repeats no "
             + "KILL.",

@@ -8,8 +8,9 @@ internal sealed class LaunchSameId : FrameworkRule
     {
         Id = "LAUNCH-SAME-ID",
         Severity = Severity.Error,
-        Fires = "A launch has the id of a live or unreachable task. The id of an ended task is a "
-            + "warning; the same agent drops such a launch within a second of that end.",
+        Fires = "A launch has the id of a live or unreachable task. Reusing the id of an ended "
+            + "task is a warning, since that task's agent drops the launch if it comes within a "
+            + "second of the end.",
         Spares = "The first retry of an ACCEPT that got no answer; the first launch reached no "
             + "agent, because the master refused it or its offers.",
         Remedy = "Give each launch a new task id, such as web-1.2.",

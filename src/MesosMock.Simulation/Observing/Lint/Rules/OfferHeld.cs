@@ -27,12 +27,13 @@ internal sealed class OfferHeld : FrameworkRule
         Id = "OFFER-HELD",
         Severity = Severity.Hint,
         Fires = "An offer is unanswered for 60 s. This is a warning after 5 min, or if capacity is "
-            + "finite and another framework still waits for its first offer. It is a warning "
-            + "after 10 s if the framework answers all other offers at once, and has declined a "
-            + "later one, or has not repeated its refused answer to this one.",
-        Spares = "The offer was rescinded; the stream is blocked. For the limit of 10 s: the "
-            + "framework has answered an offer after more than 2 s, always keeps one, or has never "
-            + "declined that agent.",
+            + "finite and another framework still waits for its first offer. An offer that the "
+            + "framework has forgotten is a warning after only 10 s. It counts as forgotten if the "
+            + "framework answers all other offers at once, and has either declined a later offer, "
+            + "or not repeated an answer that the master refused.",
+        Spares = "The offer was rescinded; the stream is blocked. An offer does not count as "
+            + "forgotten if the framework seems to hold offers by design: it has taken more than 2 "
+            + "s to answer one, always keeps one, or has never declined an offer of that agent.",
         Remedy = "DECLINE unneeded offers with a long refuse_seconds, and REVIVE when there is "
             + "work. SUPPRESS and a refused ACCEPT give no offer back.",
         Source = FrameworkGuide,

@@ -12,8 +12,9 @@ internal sealed class SubFight : FrameworkRule
         Id = "SUB-FIGHT",
         Severity = Severity.Error,
         Fires = "A framework takes its id back twice within 60 s after ERROR \"Framework failed "
-            + "over\". Against the scheduler of framework.duel, this is a warning unless the mock "
-            + "runs the framework, and so sees that none of its processes has exited.",
+            + "over\". If its rival is the fault framework.duel, and the mock has not started the "
+            + "framework, this is only a warning: the mock cannot see whether a new process has "
+            + "subscribed each time.",
         Spares = "It does so once; it closes its stream before it subscribes again; it replaces "
             + "its own stream that a fault disturbed; a scheduler with another hostname or "
             + "webui_url takes over; it exits at framework.duel, and a standby or a new process "

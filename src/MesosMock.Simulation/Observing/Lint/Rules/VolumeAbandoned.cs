@@ -28,10 +28,11 @@ internal sealed class VolumeAbandoned : FrameworkRule
     {
         Id = "VOLUME-ABANDONED",
         Severity = Severity.Error,
-        Fires = "Work that ran on a persistent volume is launched on a new, empty volume or on "
-            + "none, and the old volume still exists on an agent that is not gone, perhaps under "
-            + "a new id. If that agent makes offers, or once it is back after its removal, the "
-            + "framework has 15 s to destroy the volume or to use it again.",
+        Fires = "A task had a persistent volume, and its replacement is launched on a new, empty "
+            + "volume or on none. The old volume still exists: its agent is not gone, though it "
+            + "may have a new id. If that agent makes offers, the framework first gets 15 s to "
+            + "destroy the volume or to use it again. For an agent that was removed, the 15 s "
+            + "count from its return.",
         Spares = "A second replica; replicas whose names and ids differ only in a counter; a task "
             + "that finished or that the framework killed; a shared volume; a new volume that "
             + "another task has used.",
