@@ -48,6 +48,22 @@ public sealed class FileActionTests
         await using var again = await MockProcess.StartAsync($"-config={file.Path}");
     }
 
+    /// <summary>With like_mesos, a delay of 1 s is no longer the default, and must be written.
+    /// </summary>
+    [LinuxFact(Linux.Processes)]
+    public async Task Saving_ratios_with_like_mesos_writes_exactly_the_changed_values()
+    {
+        const string LikeMesos = "like_mesos = true\n[emulation.task_state]\n";
+        using var file = new TemporaryFile(LikeMesos);
+        await using var mock = await MockProcess.StartAsync("-c", file.Path);
+        await mock.Control.DoAsync("ratio set delay_task_starting=1s");
+
+        await mock.Control.DoAsync("ratio save");
+
+        var saved = await File.ReadAllTextAsync(file.Path);
+        Assert.Equal(LikeMesos + "delay_task_starting = 1.0\n", saved);
+    }
+
     [LinuxFact(Linux.Processes)]
     public async Task Saving_ratios_leaves_an_invalid_config_file_unchanged_and_the_mock_running()
     {

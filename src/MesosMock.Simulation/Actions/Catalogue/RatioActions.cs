@@ -75,9 +75,11 @@ internal static class RatioLines
     private static ActionOutcome Save(ActionContext context)
     {
         var lasting = context.Simulator.SettingOverrides.Lasting;
-        var defaults = EmulationValues.Defaults;
+
+        // A key that the file lacks has its configured value, which like_mesos may have changed.
+        var configured = EmulationValues.Of(context.Simulator.Options);
         var ratios = context.Simulator.SettingOverrides.ToSave
-            .Select(key => new SavedRatio(key.FullKey, key.Read(lasting), key.Read(defaults)));
+            .Select(key => new SavedRatio(key.FullKey, key.Read(lasting), key.Read(configured)));
         var refusal = context.Simulator.Write(new Effect.SaveRatios([.. ratios]));
         return refusal ?? ActionOutcome.Done;
     }
