@@ -402,14 +402,16 @@ internal sealed partial class Secrets
     private static partial Regex AnyName();
 
     // Matches a name at a given place, and looks ahead for its value. The forms are those of a
-    // connection string, an assignment, an option, JSON and a header.
+    // connection string, an assignment, an option, JSON and a header. Within a text, only its
+    // scheme tells a header from a message such as "Unexpected token: x".
     [GeneratedRegex(
         $$"""
         \G((?<=;\s{0,8}){{Name}}(?=\u0020*=(?>\u0020*)({{Quoted}}|(?<value>[^;\n]+)))
         |{{Name}}(?==({{Quoted}}|{{Unquoted}}))
         |(?<!\S)(?=-(?!-no-)){{Name}}(?=(?>\u0020+)(?!--)({{Quoted}}|{{Unquoted}}))
         |(?<=["']){{Name}}(?=\\?["']:\u0020*{{Quoted}})
-        |(?<=^|["']){{Name}}(?=:(?>\u0020+){{AuthenticationScheme}}(?<value>[^"'\n]+)))
+        |(?<=^|["']){{Name}}(?=:(?>\u0020+){{AuthenticationScheme}}(?<value>[^"'\n]+))
+        |{{Name}}(?=:(?>\u0020+)([Bb]earer|[Bb]asic)\u0020(?<value>[^\s"']+)))
         """,
         RegexOptions.ExplicitCapture | RegexOptions.IgnorePatternWhitespace)]
     private static partial Regex NamedValue();

@@ -62,6 +62,8 @@ public sealed class SecretsTests
         """[{"name": "STRIPE_KEY", "value": "a\"b"}, {"name": "MODE", "value": "fast"}]""",
         """[{"name": "STRIPE_KEY", "value": "***"}, {"name": "MODE", "value": "fast"}]""")]
     [InlineData("{'name': 'PIN', 'value': 'x y'}", "{'name': 'PIN', 'value': '***'}")]
+    [InlineData("GET /\nAuthorization: Bearer abc\nok", "GET /\nAuthorization: Bearer ***\nok")]
+    [InlineData("> Authorization: Basic YTpi sent", "> Authorization: Basic *** sent")]
     [InlineData("key=web-1 admin north 3", null)]
     [InlineData("SyntaxError: Unexpected token: x", null)]
     [InlineData("""{"url":"http://host:5050","pid":"master@host"}""", null)]
