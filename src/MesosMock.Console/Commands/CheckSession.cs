@@ -362,8 +362,9 @@ internal sealed class CheckSession(ConsoleContext context)
             return true;
         }
 
+        var pause = Durations.Max(SurveyInterval, PollPauses.PerTask * framework.RunningTasks);
         return Playing is null
             && last.Tasks != framework.RunningTasks
-            && context.Time.GetElapsedTime(last.At) >= SurveyInterval;
+            && context.Time.GetElapsedTime(last.At) >= pause;
     }
 }

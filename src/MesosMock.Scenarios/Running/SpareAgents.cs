@@ -1,3 +1,5 @@
+using MesosMock.Protocol;
+using MesosMock.Protocol.V1;
 using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Resources;
@@ -20,9 +22,12 @@ internal static class SpareAgents
         Dictionary<TaskSort, (int CountMax, HashSet<TaskSort> Neighbours)> habits = [];
 
         // The emptiest agents come first, so that the search for places ends early.
-        var active = simulator.AgentTable.All.Where(agent => agent.IsOfferable)
+        var alike = simulator.AgentTable.All.Where(agent => agent.IsOfferable)
             .OrderBy(agent => tasks[agent].Count())
-            .ToList();
+            .ToLookup(agent => agent.Info.Attributes);
+
+        // The agents that had room for the last lost agent's tasks are likely to have it again.
+        Dictionary<(TaskSort, Repeated<AgentAttribute>), List<Agent>> lastHosts = [];
         return sorts.All(lost => lost.CountBy(sort => sort).All(
             needed => HasPlaces(needed.Key, needed.Value, lost.Key)));
 
@@ -36,18 +41,23 @@ internal static class SpareAgents
             }
 
             var found = 0;
-            foreach (var other in active)
+            var attributes = lost.Info.Attributes;
+            var likely = lastHosts.GetValueOrDefault((sort, attributes), []);
+            List<Agent> hosts = [];
+            foreach (var other in likely.Union(alike[attributes]))
             {
                 var places = habit.CountMax - sorts[other].Count(sort.Equals);
                 var isCandidate =
                     other != lost && places > 0 && habit.Neighbours.IsSupersetOf(sorts[other]);
-                if (isCandidate && CanHold(other, lost, tasks[lost]))
+                if (isCandidate && CanHold(other, tasks[lost]))
                 {
                     found += places;
+                    hosts.Add(other);
                 }
 
                 if (found >= needed)
                 {
+                    lastHosts[(sort, attributes)] = hosts;
                     return true;
                 }
             }
@@ -56,12 +66,11 @@ internal static class SpareAgents
         }
     }
 
-    private static bool CanHold(Agent agent, Agent lost, IEnumerable<ClusterTask> tasks)
+    private static bool CanHold(Agent agent, IEnumerable<ClusterTask> tasks)
     {
         var needed = tasks.SelectMany(task => task.Resources.Quantities.Items);
         var free = agent.Offers.Select(offer => offer.Resources).Append(agent.Unallocated)
             .SelectMany(resources => resources.Quantities.Items);
-        return agent.Info.Attributes.Equals(lost.Info.Attributes)
-            && ResourceQuantities.Of(free).Contains(ResourceQuantities.Of(needed));
+        return ResourceQuantities.Of(free).Contains(ResourceQuantities.Of(needed));
     }
 }

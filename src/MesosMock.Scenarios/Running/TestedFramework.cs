@@ -494,7 +494,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <summary>Only checks ask for the room, which is smallest when most tasks run.</summary>
     private void ObserveRoom()
     {
-        if (Assumptions.EndsAtFailure && Running.Count() > _runningMax)
+        if (Assumptions.KnowsEndOfFailure && Running.Count() > _runningMax)
         {
             _runningMax = Running.Count();
             _hasSpareAgent = SpareAgents.Exist(Running, _simulator);
