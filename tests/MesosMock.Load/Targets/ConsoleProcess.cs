@@ -43,9 +43,13 @@ internal sealed class ConsoleProcess : ITarget
         StartAsync(path, port => $"{options with { Port = port }}", isHeadless, more);
 
     /// <summary>Starts a published mock with any configuration, which is generated for the chosen
-    /// port.</summary>
+    /// port. It runs in the given folder.</summary>
     public static async Task<ConsoleProcess> StartAsync(
-        string path, Func<int, string> configure, bool isHeadless, params string[] more)
+        string path,
+        Func<int, string> configure,
+        bool isHeadless,
+        string[] more,
+        string folder = ".")
     {
         var endPoint = FreeEndPoint();
         var configuration = Path.GetTempFileName();
@@ -56,6 +60,7 @@ internal sealed class ConsoleProcess : ITarget
             _ = process.Tmux(
             [
                 "-f", "/dev/null", "new-session", "-d", "-x", "200", "-y", "60",
+                "-c", Path.GetFullPath(folder),
                 "env", "LC_ALL=C.UTF-8", path, "run", "--config", configuration,
                 isHeadless ? "--headless" : "--color=true", .. more,
             ]);

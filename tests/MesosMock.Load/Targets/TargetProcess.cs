@@ -97,6 +97,19 @@ internal sealed class TargetProcess : ITarget
         return StartAsync(start, null);
     }
 
+    /// <exception cref="IOException">The program cannot be started.</exception>
+    public static Process Start(ProcessStartInfo start)
+    {
+        try
+        {
+            return Process.Start(start)!; // else it throws
+        }
+        catch (Win32Exception error)
+        {
+            throw new IOException(error.Message, error);
+        }
+    }
+
     /// <summary>Ends the server in order, by SIGTERM.</summary>
     /// <returns>Its standard error since it was ready.</returns>
     public async Task<string> StopAsync()
@@ -143,18 +156,6 @@ internal sealed class TargetProcess : ITarget
             }
 
             throw;
-        }
-    }
-
-    private static Process Start(ProcessStartInfo start)
-    {
-        try
-        {
-            return Process.Start(start)!; // else it throws
-        }
-        catch (Win32Exception error)
-        {
-            throw new IOException(error.Message, error);
         }
     }
 
