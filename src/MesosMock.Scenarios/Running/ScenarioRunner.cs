@@ -23,11 +23,6 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
     // calls of a busy framework get most of the loop's time.
     private const int PauseFactor = 4;
 
-    // An evaluation reads every task, at about 2 microseconds each. With pauses of 50 ms,
-    // evaluations took four fifths of the loop's time at 20,000 tasks, and delayed the framework.
-    private static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(50);
-    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
-
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan ProgressInterval = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan SubscribeTime = TimeSpan.FromSeconds(60);
@@ -321,20 +316,12 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
                 _result = result;
             }
 
+            // One slow evaluation, as on a busy computer, must not delay the next one for long.
             var end = _time.GetElapsedTime(_start);
-            _nextPollAt = end + FindPause(evaluationTime: end - now, cluster);
+            var rest = Durations.Min((end - now) * PauseFactor, TickInterval);
+            var ofSize = cluster.Simulator.Observers.Pauses.OfConditions;
+            _nextPollAt = end + Durations.Max(rest, ofSize);
         }
-    }
-
-    /// <summary>One slow evaluation, as on a busy computer, must not delay the next one for long.
-    /// So only the size of the cluster makes a pause longer than a tick.</summary>
-    private static TimeSpan FindPause(TimeSpan evaluationTime, Cluster cluster)
-    {
-        var tasks = cluster.Simulator.FrameworkTable.Known.Sum(framework => framework.Tasks.Count);
-        var ofSize = Durations.Min(PausePerTask * tasks, PauseMax);
-        return ofSize > TickInterval
-            ? ofSize
-            : Durations.Min(evaluationTime * PauseFactor, TickInterval);
     }
 
     private void ReportProgress(ScenarioInterpreter interpreter, TimeSpan now)

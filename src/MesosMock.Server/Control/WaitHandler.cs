@@ -94,6 +94,9 @@ internal sealed class WaitHandler(EndpointServices services)
     {
         try
         {
+            // A state that must never come must not be missed.
+            wait.SeesEveryTurn = asked.IsNever;
+
             // This no-op read makes the cluster's loop evaluate the expression once before the
             // timeout starts.
             await services.Loop.ReadAsync(static _ => true);
@@ -118,6 +121,7 @@ internal sealed class WaitHandler(EndpointServices services)
             if (!wait.Met.IsCompleted)
             {
                 stop.Token.ThrowIfCancellationRequested();
+                await PollLastAsync(wait);
             }
 
             // Unregister the wait first, so that the cluster's loop does not change the expression
@@ -129,6 +133,16 @@ internal sealed class WaitHandler(EndpointServices services)
         finally
         {
             services.Waits.Remove(wait);
+        }
+    }
+
+    /// <summary>The expression may have become true in the pause since its last poll.</summary>
+    private async Task PollLastAsync(PendingWait wait)
+    {
+        if (wait is { SeesEveryTurn: false, Expression.IsCostly: true })
+        {
+            wait.SeesEveryTurn = true;
+            await services.Loop.ReadAsync(static _ => true);
         }
     }
 

@@ -2,7 +2,8 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>
 /// The expressions that clients wait for. Checked after each turn of the loop, so that short-lived
-/// states are not missed. Costs two comparisons while no client waits.
+/// states are not missed; in a large cluster, a costly one is soon checked less often. Costs two
+/// comparisons while no client waits.
 /// </summary>
 internal sealed class PendingWaits(JournalStore journal)
 {
@@ -83,6 +84,11 @@ internal sealed class PendingWaits(JournalStore journal)
                     continue;
                 }
 
+                if (!wait.TryBeginPoll(cluster.Simulator.Observers))
+                {
+                    continue;
+                }
+
                 wait.ObserveEarlierFindings(cluster);
                 if (wait.Expression.IsMet(cluster))
                 {
@@ -111,13 +117,28 @@ internal sealed class PendingWaits(JournalStore journal)
 /// <summary>A client's wait for an expression to become true.</summary>
 internal sealed class PendingWait(WaitExpression expression, long after)
 {
+    // This many turns are enough to follow a small failure without a pause.
+    public const int UnpausedPolls = 100;
+
     private readonly TaskCompletionSource<long> _met =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private readonly TaskCompletionSource _failed =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    private int _unpausedPollsLeft = UnpausedPolls;
+    private TimeSpan _nextPollAt;
+    private volatile bool _seesEveryTurn;
+
     public WaitExpression Expression => expression;
+
+    /// <summary>Whether the expression is evaluated after each turn, whatever that costs.
+    /// Thread-safe.</summary>
+    public bool SeesEveryTurn
+    {
+        get => _seesEveryTurn;
+        set => _seesEveryTurn = value;
+    }
 
     /// <summary>The journal entry after which calls and events count for this wait.</summary>
     public long After { get; } = after;
@@ -128,6 +149,30 @@ internal sealed class PendingWait(WaitExpression expression, long after)
     /// <summary>Whether this wait has yet to count the lint findings from before it
     /// started.</summary>
     public bool NeedsFindings { get; set; }
+
+    /// <summary>Whether to evaluate the expression after this turn. A count after each turn
+    /// took four fifths of the mock's processor time at 50,000 tasks.</summary>
+    public bool TryBeginPoll(Observers observers)
+    {
+        if (SeesEveryTurn || !expression.IsCostly)
+        {
+            return true;
+        }
+
+        if (_unpausedPollsLeft > 0)
+        {
+            _unpausedPollsLeft--;
+            return true;
+        }
+
+        if (observers.RealTime.Now < _nextPollAt)
+        {
+            return false;
+        }
+
+        _nextPollAt = observers.RealTime.Now + observers.Pauses.OfConditions;
+        return true;
+    }
 
     /// <summary>Feeds a journal entry to the wait's expression, unless the wait has already seen
     /// it.</summary>

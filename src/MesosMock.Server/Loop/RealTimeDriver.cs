@@ -2,7 +2,8 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>
 /// Gives the cluster's observers the real time, and wakes the loop while they need turns. A late
-/// wake-up shows that the mock did not run, as after Ctrl-Z. That time is left out.
+/// wake-up shows that the mock did not run, as after Ctrl-Z. That time is left out. It also
+/// reports the turns that are long enough to delay a framework.
 /// </summary>
 /// <param name="real">The clock that the observers read.</param>
 /// <param name="time">Real time.</param>
@@ -12,10 +13,12 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
 {
     private static readonly TimeSpan WakeInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan StallMin = 2 * WakeInterval;
+    private static readonly TimeSpan LongTurnMin = TimeSpan.FromMilliseconds(1);
 
     private readonly long _start = time.GetTimestamp();
     private ITimer? _timer;
     private TimeSpan _lastTurnAt;
+    private TimeSpan _lastTurnLength;
     private bool _isArmed;
     private volatile bool _hasFired;
 
@@ -29,6 +32,10 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
             // One wake-up interval of each stall of the mock still counts as elapsed time, so that
             // a wait ends even if every turn stalls.
             real.OnStall(gap - WakeInterval, unknown: WakeInterval);
+        }
+        else if (_lastTurnLength >= LongTurnMin)
+        {
+            real.OnLongTurn(_lastTurnLength);
         }
 
         real.Now = now - real.Stalled;
@@ -48,6 +55,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         }
 
         _isArmed = needsTurns;
+        _lastTurnLength = needsTurns ? time.GetElapsedTime(_start) - _lastTurnAt : TimeSpan.Zero;
     }
 
     public void Dispose() => _timer?.Dispose();

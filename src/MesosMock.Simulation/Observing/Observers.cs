@@ -25,6 +25,7 @@ internal sealed class Observers
     {
         _simulator = simulator;
         RealTime = new RealTime(simulator);
+        Pauses = new PollPauses(simulator);
         TimeLimits = new TimeLimits(simulator);
 
         FinishedWork = new FinishedWork(simulator);
@@ -69,6 +70,8 @@ internal sealed class Observers
     public JobAccounts Jobs { get; }
 
     public RealTime RealTime { get; }
+
+    public PollPauses Pauses { get; }
 
     public TimeLimits TimeLimits { get; }
 

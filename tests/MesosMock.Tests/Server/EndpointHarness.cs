@@ -21,7 +21,8 @@ internal sealed class EndpointHarness : IDisposable
         var fault = new TaskCompletionSource<Exception>();
         var hub = new StreamHub(NullLogger.Instance);
         var clock = new SimulationClock(time, cluster.Now, 1);
-        _loop = new ClusterLoop(cluster.Cluster, clock, hub, fault, null);
+        var waits = new PendingWaits(Journal);
+        _loop = new ClusterLoop(cluster.Cluster, clock, hub, fault, null, waits);
         var services = new EndpointServices
         {
             ClusterId = "cluster",
@@ -36,7 +37,7 @@ internal sealed class EndpointHarness : IDisposable
             Bodies = new RequestBodyReader(1 << 20, NullLogger.Instance),
             Journal = Journal,
             Notes = new(hub, NullLogger.Instance, time),
-            Waits = new PendingWaits(Journal),
+            Waits = waits,
             Stopping = CancellationToken.None,
             Options = new() { Cluster = cluster.Simulator.Options, LogFile = logFile },
             Logger = NullLogger.Instance,

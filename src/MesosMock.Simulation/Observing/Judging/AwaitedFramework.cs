@@ -128,8 +128,8 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
 
         _polledAt = Now;
-        _pause = judges.Pause;
-        _idlePause = IdlePause + judges.FullPause;
+        _pause = judges.Pauses.OfVerdicts;
+        _idlePause = IdlePause + judges.Pauses.Uncapped;
         ChooseFramework();
         if (Judge is not { } judge)
         {

@@ -29,11 +29,11 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
         }
 
         var now = simulator.Observers.RealTime.Now;
-        var isDue = now >= _nextPollAt || judges.FullPause < PauseMin;
+        var isDue = now >= _nextPollAt || judges.Pauses.Uncapped < PauseMin;
         if (isDue)
         {
-            var ofLines = CostPerLine * _lines.Count * Judges.PausePerTask;
-            _nextPollAt = now + judges.FullPause + ofLines;
+            var ofLines = CostPerLine * _lines.Count * PollPauses.PerTask;
+            _nextPollAt = now + judges.Pauses.Uncapped + ofLines;
         }
 
         var tested = judges.Tested is { } first

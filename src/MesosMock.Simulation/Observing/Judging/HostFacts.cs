@@ -44,8 +44,8 @@ internal sealed class RealTime(Simulator simulator)
         set => _now = value;
     }
 
-    /// <summary>The part of <see cref="Now"/> in which the framework waited for a processor, or
-    /// was suspended from outside.</summary>
+    /// <summary>The part of <see cref="Now"/> in which the framework waited for a processor or
+    /// for a busy mock, or was suspended from outside.</summary>
     public TimeSpan Starved { get; set; }
 
     /// <summary>The part of <see cref="Now"/> in which the framework or the mock may not have run.
@@ -58,6 +58,16 @@ internal sealed class RealTime(Simulator simulator)
     /// <summary>The total time of those stalls of the mock that were long enough for a framework to
     /// react to.</summary>
     public TimeSpan Standstill { get; private set; }
+
+    /// <summary>Records a long turn of the cluster's loop, in which no call was answered. That does
+    /// not count against the framework of a large cluster, where such turns add up.</summary>
+    public void OnLongTurn(TimeSpan length)
+    {
+        if (simulator.Observers.Pauses.IsClusterLarge)
+        {
+            Starved += length;
+        }
+    }
 
     /// <summary>Records a stall of the mock's process, whose length is left out of
     /// <see cref="Now"/>.</summary>

@@ -14,12 +14,6 @@ internal sealed class Judges(Simulator simulator)
     // 3 % of the processor time of a load in which a tenth of the tasks fails.
     private const int CensusCost = 20;
 
-    // The pause between the judges' polls, per task. A poll costs about two microseconds per task,
-    // or 1 % of the pause.
-    public static readonly TimeSpan PausePerTask = TimeSpan.FromMicroseconds(200);
-
-    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(1);
-
     private readonly List<WatchedFramework> _watched = [];
     private readonly WorkGlance _glance = new(simulator);
     private TimeSpan _nextPollAt;
@@ -43,16 +37,11 @@ internal sealed class Judges(Simulator simulator)
     /// <summary>The judges that waits may use.</summary>
     public IEnumerable<Judge> ForWaits => ServesWaits ? All : [];
 
-    /// <summary>The uncapped pause between the judges' polls, which grows with the number of
-    /// tasks.</summary>
-    public TimeSpan FullPause => PausePerTask * CostOfPoll();
-
-    /// <summary>The pause until the next poll while somebody waits for a verdict.</summary>
-    public TimeSpan Pause => TimeSpan.FromTicks(Math.Min(FullPause.Ticks, PauseMax.Ticks));
+    public PollPauses Pauses => simulator.Observers.Pauses;
 
     public bool IsSmallEnoughForCensus =>
         simulator.FrameworkTable.Known.Count <= CensusFrameworksMax
-        && CostOfPoll() <= Steadiness.CensusTasksMax;
+        && Pauses.Cost <= Steadiness.CensusTasksMax;
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
@@ -294,8 +283,9 @@ internal sealed class Judges(Simulator simulator)
 
     private void PlanNextPoll()
     {
-        var unhurried = IsSmallEnoughForCensus ? CensusCost * FullPause : FullPause;
-        _nextPollAt = simulator.Observers.RealTime.Now + (ServesWaits ? Pause : unhurried);
+        var unhurried = Pauses.Uncapped * (IsSmallEnoughForCensus ? CensusCost : 1);
+        var pause = ServesWaits ? Pauses.OfVerdicts : unhurried;
+        _nextPollAt = simulator.Observers.RealTime.Now + pause;
     }
 
     /// <summary>The judge of the waits, so that a story and a wait agree. Null if it still misses a
@@ -365,16 +355,6 @@ internal sealed class Judges(Simulator simulator)
     {
         var hasLeftInOrder = judge.Framework.HasLeft && judge.Problem is null;
         return hasLeftInOrder || judge.Doubt is { IsFinal: true };
-    }
-
-    /// <summary>Estimates the cost of the judges' poll: one unit per framework and per
-    /// task.</summary>
-    private int CostOfPoll()
-    {
-        var frameworks = simulator.FrameworkTable.Known;
-        var tasks = frameworks.Sum(framework => framework.Tasks.Count
-            + framework.UnreachableTasks.Count + framework.CompletedTasks.Count);
-        return frameworks.Count + tasks;
     }
 
     private Judgement Decide(WatchedFramework watched)

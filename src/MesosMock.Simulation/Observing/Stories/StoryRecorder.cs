@@ -426,7 +426,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     public void PollForReader()
     {
         _stories.FindFailing();
-        if (NeedsTurns && _hasChanged && Now >= _polledAt + (ReaderPauses * judges.FullPause))
+        if (NeedsTurns && _hasChanged && Now >= _polledAt + (ReaderPauses * judges.Pauses.Uncapped))
         {
             PollJudges();
         }

@@ -30,6 +30,11 @@ internal sealed class WaitExpression
     /// <c>steady</c>.</summary>
     internal IReadOnlySet<string> Words { get; }
 
+    /// <summary>Whether each evaluation reads all tasks, agents or offers.</summary>
+    internal bool IsCostly =>
+        Words.Contains("count") || Words.Contains(WorkCondition.Copies)
+        || Words.Contains(WorkCondition.Missing);
+
     /// <inheritdoc cref="WaitNode.AwaitsExit"/>
     internal bool AwaitsExit => _root.AwaitsExit;
 
