@@ -47,6 +47,9 @@ internal static class Features
             cluster.expect_no_findings()
         """;
 
+    private static readonly TimeSpan WatchTime = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan JobWatchTime = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PagePause = TimeSpan.FromMilliseconds(20);
     private static readonly string Binding = Path.GetFullPath("bindings/python");
 
     private static readonly FeatureGroup[] All =
@@ -73,9 +76,9 @@ internal static class Features
     private static async Task UseConsoleAsync(Trial trial)
     {
         await trial.MeasureAsync("start", () => trial.StartAsync(isHeadless: false));
-        await trial.MeasureAsync("3 s idle", () => trial.PauseAsync(seconds: 3));
+        await trial.MeasureAsync("3 s idle", () => trial.PauseAsync(WatchTime));
         await trial.MeasureAsync("12 keys", () => trial.PressAsync(
-            "l", "j", "l", "3", "j", "NPage", "5", "j", "4", "j", "NPage", "s"));
+            "l", "j", "l", "3", "j", "NPage", "5", "j", "4", "j", "NPage", "k"));
         await trial.MeasureAsync("a filter", () => trial.PressAsync(
             "/", "c", "h", "a", "t", "Enter"));
         await trial.MeasureAsync("`f` `f`", () => BreakAsync(["f", "f"]));
@@ -88,7 +91,8 @@ internal static class Features
         await trial.MeasureAsync("a ratio of 10%, for 3 s", async () =>
         {
             await trial.PressAsync("R", "10", "Enter");
-            await trial.PauseAsync(seconds: 3);
+            await trial.AwaitActionAsync();
+            await trial.PauseAsync(WatchTime);
         });
         await trial.MeasureAsync("`!`", () => BreakAsync(["!"]));
         await trial.MeasureAsync("the master fails over", () => BreakAsync(
@@ -100,6 +104,11 @@ internal static class Features
             await trial.PressAsync("E", "Enter");
             await trial.ShowsAsync("scenario run");
         });
+
+        // This row is the last, since a sorted list would add to the cost of all later ones.
+        await trial.PressAsync("Escape", "4");
+        await trial.MeasureAsync("the tasks are sorted; `f` `f`", () => BreakAsync(
+            ["s", "f", "f"]));
 
         async Task BreakAsync(string[] keys, bool isLasting = false)
         {
@@ -142,7 +151,7 @@ internal static class Features
             for (var i = 0; i < 50; i++)
             {
                 await trial.GetAsync("state?only=overview");
-                await trial.PauseAsync(seconds: 0.02);
+                await trial.PauseAsync(PagePause);
             }
         });
         await trial.MeasureAsync("the end, with `--html`", trial.StopAsync);
@@ -201,7 +210,7 @@ internal static class Features
     {
         trial.JobTime = "4s";
         await trial.StartAsync(isHeadless: true);
-        await trial.MeasureAsync("5 s without a failure", () => trial.PauseAsync(seconds: 5));
+        await trial.MeasureAsync("5 s without a failure", () => trial.PauseAsync(JobWatchTime));
         await MeasureActionAsync(trial, "a tenth fails", FailTenth);
     }
 

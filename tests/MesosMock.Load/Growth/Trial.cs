@@ -23,6 +23,8 @@ internal sealed class Trial(string server, int tasks, CancellationToken ending) 
     private const string ReadyFile = "ready";
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(3);
+    private static readonly TimeSpan SettleTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan KeyInterval = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(2);
 
@@ -80,7 +82,7 @@ internal sealed class Trial(string server, int tasks, CancellationToken ending) 
             [.. flags, .. Framework],
             _folder.FullName);
         await WaitAsync("all tasks", () => Task.FromResult(File.Exists(PathOf(ReadyFile))));
-        await PauseAsync(seconds: 2);
+        await PauseAsync(SettleTime);
     }
 
     /// <summary>Adds the row of a feature.</summary>
@@ -105,7 +107,7 @@ internal sealed class Trial(string server, int tasks, CancellationToken ending) 
 
     public string PathOf(string name) => Path.Combine(_folder.FullName, name);
 
-    public Task PauseAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), ending);
+    public Task PauseAsync(TimeSpan length) => Task.Delay(length, ending);
 
     /// <summary>Presses keys slowly enough for each to get its own frame.</summary>
     public async Task PressAsync(params IEnumerable<string> keys)
@@ -113,7 +115,7 @@ internal sealed class Trial(string server, int tasks, CancellationToken ending) 
         foreach (var key in keys)
         {
             Mock.Press(key);
-            await PauseAsync(seconds: 0.15);
+            await PauseAsync(KeyInterval);
         }
     }
 
@@ -165,22 +167,25 @@ internal sealed class Trial(string server, int tasks, CancellationToken ending) 
     public Task<string> GetAsync(string route) =>
         _http.GetStringAsync($"{Url}/mesosmock/v1/{route}", ending);
 
+    /// <summary>Waits for an action that no earlier wait has seen.</summary>
+    public Task AwaitActionAsync() => WaitAsync("an action", async () =>
+    {
+        var lines = await GetAsync($"journal?kind=action&after={_lastAction}");
+        if (lines.Split('\n', StringSplitOptions.RemoveEmptyEntries) is not [.., var last])
+        {
+            return false;
+        }
+
+        _lastAction = JsonElement.Parse(last).GetProperty("seq").GetInt64();
+        return true;
+    });
+
     /// <summary>Waits for a new action, and then for the verdicts of all stories.</summary>
     /// <param name="isLasting">Whether a failure lasts, so that the verdict of the moment must
     /// do.</param>
     public async Task AwaitVerdictsAsync(bool isLasting = false)
     {
-        await WaitAsync("an action", async () =>
-        {
-            var lines = await GetAsync($"journal?kind=action&after={_lastAction}");
-            if (lines.Split('\n', StringSplitOptions.RemoveEmptyEntries) is not [.., var last])
-            {
-                return false;
-            }
-
-            _lastAction = JsonElement.Parse(last).GetProperty("seq").GetInt64();
-            return true;
-        });
+        await AwaitActionAsync();
         await WaitAsync("a verdict", async () =>
         {
             var stories = await ListAsync("stories", "stories");
