@@ -79,11 +79,11 @@ public sealed class LargeClusterTests
     }
 
     [Theory]
-    [InlineData(2000, 200, "pass pass: 0")]
-    [InlineData(2000, 0, "pass weak: 0")]
-    [InlineData(1000, 200, "pass weak: 0")]
+    [InlineData(2000, 200, "")]
+    [InlineData(2000, 0, "it held after 13.0 s, not within 8250ms")]
+    [InlineData(1000, 200, "it held after 13.0 s, not within 8250ms")]
     public void A_late_recovery_is_weak_unless_the_long_turns_of_a_large_cluster_explain_it(
-        int tasks, int turnMilliseconds, string verdicts)
+        int tasks, int turnMilliseconds, string weakness)
     {
         var host = new TestHost(
             """
@@ -92,6 +92,7 @@ public sealed class LargeClusterTests
             { expect = "steady" },
             """,
             "framework.timeout = '25s'\nframework.calm_time = '2s'\n"
+                + "cluster.emulation.task_state.delay_task_next_state = 0.0\n"
                 + $"cluster.mesos.agent_count = {tasks / TasksPerAgent}");
         var world = Fill(host.World);
         var time = new FakeTimeProvider();
@@ -116,7 +117,8 @@ public sealed class LargeClusterTests
             PassSecond(TimeSpan.Zero);
         }
 
-        Assert.EndsWith(verdicts, host.Finish());
+        Assert.Equal(weakness, string.Concat(host.Result.Steps[^1].Details));
+        Assert.Equal(weakness is "" ? "pass pass pass: 0" : "pass pass weak: 0", host.Finish());
 
         void PassSecond(TimeSpan turnLength)
         {
