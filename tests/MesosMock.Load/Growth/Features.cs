@@ -88,13 +88,15 @@ internal static class Features
         await trial.MeasureAsync("a rack is partitioned", () => BreakAsync(
             [":", $"{Partition} --return-after never", "Enter"], isLasting: true));
         await trial.MeasureAsync("`u`", () => BreakAsync(["u"]));
-        await trial.MeasureAsync("a ratio of 10%, for 3 s", async () =>
+
+        // The ratio has no verdict while it lasts, so only its end shows when the work is done.
+        await trial.MeasureAsync("a ratio of 10% for 3 s; `!`", async () =>
         {
             await trial.PressAsync("R", "10", "Enter");
             await trial.AwaitActionAsync();
             await trial.PauseAsync(WatchTime);
+            await BreakAsync(["!"]);
         });
-        await trial.MeasureAsync("`!`", () => BreakAsync(["!"]));
         await trial.MeasureAsync("the master fails over", () => BreakAsync(
             [":", Failover, "Enter"]));
         await trial.MeasureAsync("Timeline", () => trial.PressAsync(
