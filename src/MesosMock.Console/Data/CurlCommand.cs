@@ -41,16 +41,26 @@ internal sealed class CurlCommand(bool isForPowerShell)
             command += $"{NextLine}-H {Quote(header)}";
         }
 
-        var missing = TrafficTexts.Missing(record);
-        return AddBody(command, body) + (missing is "" ? "" : $"\n# {missing}");
+        return AddBody(command, body);
+    }
+
+    /// <summary>The command, and what it lacks. That cannot be a comment in the command, since an
+    /// interactive zsh runs a line that begins with #.</summary>
+    public string WithNotes(TrafficRecord record, string url)
+    {
+        var masked = record.Headers
+            .Where(header => header.Value.EndsWith(TaskSecrets.Mask, StringComparison.Ordinal))
+            .Select(header => $"fill in the header {header.Key}: Traffic does not keep secrets");
+        string[] notes = record.IsCall
+            ? [TrafficTexts.Missing(record), .. masked]
+            : ["this command opens a stream like that of the event"];
+        return string.Join("\n\n", notes.Where(note => note is not "").Prepend(Of(record, url)));
     }
 
     private string OfEvent(TrafficRecord record, string url)
     {
         var body = record.Path.EndsWith("/scheduler", StringComparison.Ordinal) ? Subscribe : Watch;
-        var lines = TrafficTexts.Json(record).Split('\n');
-        var comment = lines.Select(line => $"# {SafeText.Of(line)}");
-        return $"{string.Join('\n', comment)}\ncurl -sS -N {QuoteUrl(url, record.Path)}"
+        return $"curl -sS -N {QuoteUrl(url, record.Path)}"
             + $"{NextLine}-H 'Content-Type: application/json'{NextLine}--data-raw '{body}'";
     }
 

@@ -37,18 +37,20 @@ internal sealed class MessagePage(
     public static Menu CopyMenuOf(TrafficRow row, ConsoleContext context)
     {
         var url = context.Sources.Url;
+        var curl = context.Facts.Curl;
+        var record = row.Record;
         return new Menu($"copy {row.Type}", "the text is shown, too",
         [
-            new('c', "curl", () => Copy(context.Facts.Curl.Of(row.Record, url))),
-            new('j', "JSON", () => Copy(TrafficTexts.Json(row.Record))),
+            new('c', "curl", () => Copy(curl.Of(record, url), curl.WithNotes(record, url))),
+            new('j', "JSON", () => Copy(TrafficTexts.Json(record))),
             new('l', "line", () => Copy(TrafficTexts.LineOf(row))),
             new('i', "number", () => Copy(row.Id)),
         ]);
 
-        void Copy(string text)
+        void Copy(string text, string? shown = null)
         {
             context.Send(new Intent.Copy(text));
-            context.Open(new TextPage("text to copy", text));
+            context.Open(new TextPage("text to copy", shown ?? text));
         }
     }
 
@@ -128,7 +130,7 @@ internal sealed class MessagePage(
             [$"{row.Record.Size:N0} bytes; press {console.KeyOf("fold", Bindings)} to see all"],
         "JSON" => LoadJson(),
         "raw" => RawLines(),
-        _ => console.Facts.Curl.Of(row.Record, console.Sources.Url).Split('\n'),
+        _ => console.Facts.Curl.WithNotes(row.Record, console.Sources.Url).Split('\n'),
     };
 
     /// <summary>Builds the tree. Returns the lines to show if the text is not JSON.</summary>

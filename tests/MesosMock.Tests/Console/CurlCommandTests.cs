@@ -81,8 +81,21 @@ public sealed class CurlCommandTests
 
         Assert.Equal("(not read)", RefusedCall.TypeOf(unread));
         Assert.Equal("(no body)", RefusedCall.TypeOf(unread with { Size = 0 }));
-        Assert.EndsWith("# the body of 80 bytes was not read", Curl(unread));
+        Assert.Equal($"{Curl(unread)}\n\nthe body of 80 bytes was not read", Shown(unread));
     }
+
+    [Fact]
+    public void The_page_says_that_credentials_must_be_filled_in()
+    {
+        var call = Sent with { Headers = [new("Authorization", "Basic ***")] };
+
+        Assert.EndsWith(
+            "fill in the header Authorization: Traffic does not keep secrets", Shown(call));
+        Assert.Equal(Curl(Sent), Shown(Sent));
+    }
+
+    private static string Shown(TrafficRecord record) =>
+        new CurlCommand(isForPowerShell: false).WithNotes(record, "http://h");
 
     private static string Curl(TrafficRecord record) =>
         new CurlCommand(isForPowerShell: false).Of(record, "http://h");

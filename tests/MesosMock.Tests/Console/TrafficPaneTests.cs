@@ -188,14 +188,15 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Contains("ACKNOWLEDGE", _console.Screen());
     }
 
+    /// <summary>An interactive zsh would run the event's text even in a comment.</summary>
     [Fact]
-    public void An_event_copied_as_curl_is_a_comment_above_a_command_that_subscribes()
+    public void An_event_copied_as_curl_is_only_a_command_that_subscribes()
     {
         var intents = _console.Press("y", "c").Intents();
 
         var lines = Assert.IsType<Intent.Copy>(Assert.Single(intents)).Text.Split('\n');
-        Assert.StartsWith("# {\"type\":\"UPDATE\"", lines[0]);
-        Assert.StartsWith("curl -sS -N http://127.0.0.1:5050/api/v1/scheduler", lines[1]);
+        Assert.DoesNotContain("UPDATE", string.Concat(lines));
+        Assert.StartsWith("curl -sS -N http://127.0.0.1:5050/api/v1/scheduler", lines[0]);
         var cluster = new TestCluster();
         var framework = cluster.Subscribe(cluster.Read<Call>(lines[^1].Split('\'')[1]));
         Assert.Equal("curl", framework.Record.Info.Name);
@@ -230,10 +231,10 @@ public sealed class TrafficPaneTests : IDisposable
         Assert.Contains("3,999,993 more bytes were not kept", _console.Press("Enter").Screen());
         var intents = _console.Press("y", "c").Intents();
 
-        Assert.EndsWith(
-            "\n# 3,999,993 more bytes were not kept",
-            Assert.IsType<Intent.Copy>(Assert.Single(intents)).Text,
-            StringComparison.Ordinal);
+        Assert.DoesNotContain("not kept", Assert.IsType<Intent.Copy>(Assert.Single(intents)).Text);
+        var page = _console.Screen();
+        Assert.Contains("text to copy", page);
+        Assert.Contains("3,999,993 more bytes were not kept", page);
     }
 
     [Fact]
