@@ -408,6 +408,11 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             return MasterLifetime.NoAnswer;
         }
 
+        if (command is Command.Scheduler)
+        {
+            RealTime?.BeginCall();
+        }
+
         Lint?.BeforeCommand(command);
         Scheduler?.ListProcessesIfNeeded(command);
         _isOfOwner = posted.IsOfOwner;

@@ -19,6 +19,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
     private ITimer? _timer;
     private TimeSpan _lastTurnAt;
     private TimeSpan _lastTurnLength;
+    private TimeSpan? _callAt;
     private bool _isArmed;
     private volatile bool _hasFired;
 
@@ -39,7 +40,12 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         }
 
         real.Now = now - real.Stalled;
+        _callAt = null;
     }
+
+    /// <summary>The rest of the turn handles a scheduler's call. A framework that keeps the mock
+    /// busy must not gain time by that.</summary>
+    public void BeginCall() => _callAt = _isArmed ? time.GetElapsedTime(_start) : _lastTurnAt;
 
     /// <param name="needsTurns">Whether an observer waits for time to pass.</param>
     /// <param name="wake">Triggers a turn.</param>
@@ -55,7 +61,9 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
         }
 
         _isArmed = needsTurns;
-        _lastTurnLength = needsTurns ? time.GetElapsedTime(_start) - _lastTurnAt : TimeSpan.Zero;
+        _lastTurnLength = needsTurns
+            ? (_callAt ?? time.GetElapsedTime(_start)) - _lastTurnAt
+            : TimeSpan.Zero;
     }
 
     public void Dispose() => _timer?.Dispose();

@@ -79,11 +79,12 @@ public sealed class LargeClusterTests
     }
 
     [Theory]
-    [InlineData(2000, 200, "")]
-    [InlineData(2000, 0, "it held after 13.0 s, not within 8250ms")]
-    [InlineData(1000, 200, "it held after 13.0 s, not within 8250ms")]
+    [InlineData(2000, 200, false, "")]
+    [InlineData(2000, 200, true, "it held after 13.0 s, not within 8250ms")]
+    [InlineData(2000, 0, false, "it held after 13.0 s, not within 8250ms")]
+    [InlineData(1000, 200, false, "it held after 13.0 s, not within 8250ms")]
     public void A_late_recovery_is_weak_unless_the_long_turns_of_a_large_cluster_explain_it(
-        int tasks, int turnMilliseconds, string weakness)
+        int tasks, int turnMilliseconds, bool areOwnCalls, string weakness)
     {
         var host = new TestHost(
             """
@@ -126,6 +127,11 @@ public sealed class LargeClusterTests
             {
                 time.Advance(TimeSpan.FromMilliseconds(250) - turnLength);
                 driver.BeginTurn();
+                if (areOwnCalls)
+                {
+                    driver.BeginCall();
+                }
+
                 time.Advance(turnLength);
                 driver.EndTurn(needsTurns: true, () => { });
             }
