@@ -104,6 +104,10 @@ internal sealed class WaitHandler(EndpointServices services)
             Task decided = asked.IsNever ? wait.Met : Task.WhenAny(wait.Met, wait.Failed);
             var over = decided.WaitAsync(timeMax, services.Streams.Time, stop.Token);
             var exitCode = asked.FailsOnExit ? await _answers.WaitForExitAsync(over) : null;
+            if (exitCode is not null)
+            {
+                await PollLastAsync(wait);
+            }
 
             // An expected exit need not fail the wait: a batch framework exits with 0 when it is
             // done, and a test then inspects what it did.

@@ -117,7 +117,7 @@ internal sealed class PendingWaits(JournalStore journal)
 /// <summary>A client's wait for an expression to become true.</summary>
 internal sealed class PendingWait(WaitExpression expression, long after)
 {
-    // This many turns are enough to follow a small failure without a pause.
+    // A wait for the replacement of a few tasks ends within this many turns, and so is not delayed.
     public const int UnpausedPolls = 100;
 
     private readonly TaskCompletionSource<long> _met =
