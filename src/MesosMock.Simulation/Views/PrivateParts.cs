@@ -29,10 +29,14 @@ internal static class PrivateParts
     public static WriteFailure WithoutPrivateParts(this WriteFailure failure) =>
         new(failure.File, TaskSecrets.Mask, OnlyOwnerMay("see the file and the cause"));
 
-    public static bool HasPrivateParts(this ActionStory story) => story.Steps.Any(IsPrivate);
+    public static bool HasPrivateParts(this ActionStory story) =>
+        story.Steps.Any(IsPrivate) || story.Excerpt is { Output: [_, ..] };
 
-    public static ActionStory WithoutPrivateParts(this ActionStory story) =>
-        story with { Steps = [.. story.Steps.Where(step => !IsPrivate(step))] };
+    public static ActionStory WithoutPrivateParts(this ActionStory story) => story with
+    {
+        Steps = [.. story.Steps.Where(step => !IsPrivate(step))],
+        Excerpt = story.Excerpt is { } excerpt ? excerpt with { Output = [] } : null,
+    };
 
     /// <summary>Of the messages that can be held, only calls describe tasks.</summary>
     public static HeldMessageView WithoutPrivateParts(

@@ -237,7 +237,7 @@ internal sealed class RunResults
                 ? story.IsRemarkable
                 : verdict != Verdict.Pass && StoryChoice.HasGoneWrong(story),
             Summary = story.Summary,
-            Story = story,
+            Story = WithoutExcerpt(story),
             Duration = DurationOf(story, cluster),
             Exported = story.Sequence,
         };
@@ -263,11 +263,19 @@ internal sealed class RunResults
                 : sentence,
             Story = story is null
                 ? null
-                : story with { Judgement = failure?.Judgement, EndedAt = failure?.EndedAt },
+                : WithoutExcerpt(story) with
+                {
+                    Judgement = failure?.Judgement,
+                    EndedAt = failure?.EndedAt,
+                },
             Duration = failure is null ? TimeSpan.Zero : DurationOf(failure, cluster),
             Exported = failure?.Sequence ?? run.StartEntry,
         };
     }
+
+    /// <summary>A result outlives its cluster, whose bound on excerpts then no longer holds.
+    /// </summary>
+    private static ActionStory WithoutExcerpt(ActionStory story) => story with { Excerpt = null };
 
     /// <returns>Whether the number of lost or repeated jobs has changed.</returns>
     private bool KeepJobs(JobsView? jobs)
