@@ -132,6 +132,9 @@ internal static class Replay
                 Entries.Add(entry);
             }
         }
+
+        // Only the linter asks, and a replay runs none.
+        public JournalEntry? Find(long sequence) => null;
     }
 }
 

@@ -198,7 +198,7 @@ internal interface IJournal
     void Add(in JournalEntry entry);
 
     /// <summary>The entry with a number; null if it is not kept.</summary>
-    JournalEntry? Find(long sequence) => null;
+    JournalEntry? Find(long sequence);
 }
 
 /// <summary>Formats journal entries as text, only when they are read.</summary>
