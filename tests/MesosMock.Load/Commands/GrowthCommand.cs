@@ -4,10 +4,14 @@ using MesosMock.Load.Rows;
 namespace MesosMock.Load.Commands;
 
 /// <summary>Prints the cost of each feature at two sizes, of which the second is ten times the
-/// first. Both run at the same time, since they mostly wait.</summary>
+/// first.</summary>
 internal static class GrowthCommand
 {
     private const int Factor = 10;
+    private const int CostFactorMax = 12;
+
+    // Linux counts processor time in such steps, so a cost may be this much above its figure.
+    private const double CpuStepSeconds = 0.01;
 
     public static async Task<int> RunAsync(IReadOnlyList<string> words, CancellationToken ending)
     {
@@ -19,14 +23,20 @@ internal static class GrowthCommand
         foreach (var group in groups)
         {
             var tasks = arguments.Count("--tasks", group.Tasks);
-            var costs = await Task.WhenAll(
-                MeasureAsync(server, group, tasks, errors, ending),
-                MeasureAsync(server, group, tasks * Factor, errors, ending));
-            foreach (var (first, second) in costs[0].Zip(costs[1]))
+            var small = await MeasureAsync(server, group, tasks, errors, ending);
+            var large = await MeasureAsync(server, group, tasks * Factor, errors, ending);
+            foreach (var (first, second) in small.Zip(large))
             {
+                var name = $"{group.Name}: {first.Feature}";
+                if (second.CpuSeconds > CostFactorMax * (first.CpuSeconds + CpuStepSeconds)
+                    || second.Bytes > CostFactorMax * first.Bytes)
+                {
+                    errors.Add(name, $"the cost grows by more than a factor of {CostFactorMax}");
+                }
+
                 table.Add(
                 [
-                    $"{group.Name}: {first.Feature}",
+                    name,
                     $"{tasks:N0}; {tasks * Factor:N0}",
                     .. Compare(first.CpuSeconds * 1e3, second.CpuSeconds * 1e3),
                     .. Compare(first.Bytes / 1e6, second.Bytes / 1e6),
@@ -52,12 +62,9 @@ internal static class GrowthCommand
             failures.Add(error.Message);
         }
 
-        lock (errors)
+        foreach (var problem in trial.Problems.Concat(failures))
         {
-            foreach (var problem in trial.Problems.Concat(failures))
-            {
-                errors.Add($"{group.Name} with {tasks:N0} tasks", problem);
-            }
+            errors.Add($"{group.Name} with {tasks:N0} tasks", problem);
         }
 
         return trial.Costs;

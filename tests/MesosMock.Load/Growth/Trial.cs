@@ -190,7 +190,7 @@ internal sealed class Trial(string server, int tasks, CancellationToken ending) 
         {
             var stories = await ListAsync("stories", "stories");
             var member = isLasting ? "verdict" : "shown_verdict";
-            return stories.All(story => HasVerdict(story, member));
+            return stories.Any() && stories.All(story => HasVerdict(story, member));
         });
     }
 
