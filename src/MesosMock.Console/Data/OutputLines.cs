@@ -13,6 +13,26 @@ internal static partial class OutputLines
     [GeneratedRegex("^.{0,32}[0-9]{2}:[0-9]{2}:[0-9]{2}")]
     private static partial Regex OwnTime { get; }
 
+    /// <summary>A story's lines and the newest ones, with a line for each gap.</summary>
+    public static List<OutputLine> Join(
+        IReadOnlyList<OutputLine> ofStory, IReadOnlyList<OutputLine> newest)
+    {
+        var older = ofStory.TakeWhile(line => newest is [] || line.Number < newest[0].Number);
+        List<OutputLine> lines = [];
+        foreach (var line in older.Concat(newest))
+        {
+            if (lines is [.., var last] && line.Number - last.Number - 1 is > 0 and var missing)
+            {
+                var text = missing == 1 ? "1 line is not kept" : $"{missing:N0} lines are not kept";
+                lines.Add(new(last.Number + 1, OutputSource.Mock, $"… {text}") { At = last.At });
+            }
+
+            lines.Add(line);
+        }
+
+        return lines;
+    }
+
     /// <summary>Whether the framework has begun the line with a time of its own.</summary>
     public static bool HasOwnTime(OutputLine line) => OwnTime.IsMatch(line.Text);
 

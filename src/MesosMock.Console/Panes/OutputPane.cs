@@ -118,7 +118,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         if (_linesMadeOf != (ofStory, newest))
         {
             _linesMadeOf = (ofStory, newest);
-            _lines = ofStory is null ? newest : Join(ofStory, newest);
+            _lines = ofStory is null ? newest : OutputLines.Join(ofStory, newest);
             _rows = Wrap(_lines);
             ChooseTimeColumn();
         }
@@ -137,26 +137,6 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
 
     protected override void Describe(OutputRow row, ConsoleContext context) =>
         context.Open(new TextPage(IdOf(row), row.Line.Text));
-
-    /// <summary>A story's lines and the newest ones, with a line for each gap.</summary>
-    private static List<OutputLine> Join(
-        IReadOnlyList<OutputLine> ofStory, IReadOnlyList<OutputLine> newest)
-    {
-        var older = ofStory.TakeWhile(line => newest is [] || line.Number < newest[0].Number);
-        List<OutputLine> lines = [];
-        foreach (var line in older.Concat(newest))
-        {
-            if (lines is [.., var last] && line.Number - last.Number - 1 is > 0 and var missing)
-            {
-                var text = missing == 1 ? "1 line is not kept" : $"{missing:N0} lines are not kept";
-                lines.Add(new(last.Number + 1, OutputSource.Mock, $"… {text}") { At = last.At });
-            }
-
-            lines.Add(line);
-        }
-
-        return lines;
-    }
 
     private static Action<OutputRow, TextLine> OnFirstRow(Action<OutputRow, TextLine> write) =>
         (row, line) =>

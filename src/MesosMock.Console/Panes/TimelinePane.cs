@@ -33,8 +33,12 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private IReadOnlyList<OutputLine> _shownOutput = [];
     private Func<string, IReadOnlyList<string>> _wrap = text => [text];
 
-    // The story that the user has opened, while the cursor stays on the row with which it begins.
-    private (long Story, TimelineRow? Row)? _opened;
+    // The story that the user has opened, while the cursor stays on the row with which it begins,
+    // or on its lines of output.
+    private (long Story, string? Row)? _opened;
+
+    // The story that the user has opened last. Its own lines stand before the newest ones.
+    private StoryId? _openedLast;
 
     private IReadOnlyList<ToneText> _picture = [];
     private (ClusterView? View, Size Room, TimeWindow Window, Instant? Cursor) _pictureMadeFor;
@@ -158,12 +162,13 @@ internal sealed class TimelinePane(ConsoleSources sources)
         UseFilter("");
         ReleaseRow();
         IsDetailed = false;
-        bool IsLater(int place) => Model.RowAt(place).Entry.Sequence >= story.FirstEntry;
+        _openedLast = story.Id;
+        if (_feed.IsBesideOutput)
+        {
+            ShowFeed();
+        }
 
-        var first = Enumerable.Range(0, Model.Count).FirstOrDefault(IsLater, Model.Count);
-        Model.Select(first);
-        Model.Top = first;
-        _opened = (story.Sequence, Model.TrySelected(out var row) ? row : null);
+        SelectStartOf(story);
         if (_feed.LastMissed >= story.FirstEntry)
         {
             context.Notify(
@@ -203,17 +208,33 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     protected override IReadOnlyList<TimelineRow> RowsOf(ClusterView view) => ReadNew();
 
-    /// <returns>Null unless the cursor is still where the user has opened a story.</returns>
+    private void SelectStartOf(ActionStory story)
+    {
+        bool IsLater(int place) => Model.RowAt(place).Entry.Sequence >= story.FirstEntry;
+
+        var first = Enumerable.Range(0, Model.Count).FirstOrDefault(IsLater, Model.Count);
+        Model.Select(first);
+        Model.Top = first;
+        _opened = (story.Sequence, Model.TrySelected(out var row) ? row.Id : null);
+    }
+
+    /// <returns>Null unless the cursor is still where the user has opened a story, or on one of
+    /// that story's lines.</returns>
     private ActionStory? FindOpened(TimelineRow? selected, ClusterView view)
     {
-        if (_opened is var (number, row) && row == selected
-            && view.Stories.FirstOrDefault(story => story.Sequence == number) is { } opened)
+        if (_opened is var (number, row)
+            && view.Stories.FirstOrDefault(story => story.Sequence == number) is { } opened
+            && (row == selected?.Id || IsOnLineOf(opened)))
         {
             return opened;
         }
 
         _opened = null;
         return null;
+
+        bool IsOnLineOf(ActionStory story) => !Model.IsAtEnd
+            && story.Excerpt?.Output is [var first, .., var last]
+            && selected?.Output?.Number is { } line && line >= first.Number && line <= last.Number;
     }
 
     /// <summary>The picture shows the present while the list follows, and else the time around the
@@ -241,8 +262,15 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private TimelineRow[] MergeRows()
     {
         _shownOutput = Output;
-        var rows = _feed.Rows.Concat(_shownOutput.Select(TimelineRow.Of));
-        return _shownOutput is [] ? [.. _feed.Rows] : [.. rows.OrderBy(row => row.Entry.Sequence)];
+        if (_shownOutput is [])
+        {
+            return [.. _feed.Rows];
+        }
+
+        var opened = View?.Stories.FirstOrDefault(story => story.Id == _openedLast);
+        var lines = OutputLines.Join(opened?.Excerpt?.Output ?? [], _shownOutput);
+        var rows = _feed.Rows.Concat(lines.Select(TimelineRow.Of));
+        return [.. rows.OrderBy(row => row.Entry.Sequence)];
     }
 
     private void ReadUnshownUpTo(long end)
@@ -406,10 +434,16 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     private void ReadAgain(bool isAll)
     {
+        var selected = Model.TrySelected(out var row) ? row : null;
+        var opened = View is { } view ? FindOpened(selected, view) : null;
         _feed.Begin(isAll);
         Read(_feed, after: 0, _lastShownSequence);
         ShowFeed();
         ReleaseRow();
+        if (opened is not null)
+        {
+            SelectStartOf(opened);
+        }
     }
 
     /// <summary>Selects the nearest cause of the row's journal entry that the timeline

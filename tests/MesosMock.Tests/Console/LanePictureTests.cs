@@ -148,6 +148,7 @@ public sealed class LanePictureTests
     {
         var traits = new FrameworkTraits(Bug.IgnoresDropped) { Backoff = _ => 0 };
         var console = new PlayedConsole(120, 35, traits: traits);
+        console.Run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
         var story = console.Run.Act("tasks force task(work-0) DROPPED", 150);
         var window = TimeWindow.Of(story, console.Run.Cluster.View);
         console.Run.Act("ratio set task_failed=1 --every 1s", 0);
@@ -166,6 +167,8 @@ public sealed class LanePictureTests
         Assert.DoesNotMatch(@"▲\d\d:", screen);
         Assert.Contains("older ones are not kept", screen);
         Assert.Contains("the list lacks events since this story began", screen);
+        Assert.All(["o", "o", "a", "a"], key =>
+            Assert.Matches("work-0 .*━✖·{20,} +missing for", console.Press(key).Screen));
     }
 
     [Theory]

@@ -83,20 +83,48 @@ public sealed class OutputTests
     {
         Print([.. Enumerable.Range(0, 100).Select(number => $"early {number}")]);
         _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
-        Print([.. Enumerable.Range(0, 100).Select(number => $"first {number}")]);
+        Print([.. Enumerable.Range(0, 600).Select(number => $"first {number}")]);
         _console.Run.Wait(1);
         Print([.. Enumerable.Range(0, OutputLog.LinesMax).Select(number => $"own {number}")]);
         _console.Run.Wait(60);
         Print([.. Enumerable.Range(0, 2 * OutputLog.LinesMax).Select(number => "routine")]);
 
         var start = _console.Wait(0).Press("W o").Screen;
-        var middle = _console.Press("PageDown PageDown PageDown").Screen;
-        var end = _console.Press("PageDown PageDown").Screen;
+        var pages = string.Concat(
+            Enumerable.Range(0, 50).Select(_ => _console.Press("PageDown").Screen));
 
         Assert.Matches("▸ [0-9:.]+ first 0 ", start);
         Assert.DoesNotContain("may be gone", start);
-        Assert.Matches("first 49 .*\n.* 2,000 lines are not kept .*\n.* own 1950 ", middle);
-        Assert.Matches("own 1999 .*\n.* 2,000 lines are not kept .*\n.* routine ", end);
+        Assert.Matches("first 499 .*\n.* 1,600 lines are not kept .*\n.* own 1500 ", pages);
+        Assert.Matches("own 1999 .*\n.* 2,000 lines are not kept .*\n.* routine ", pages);
+    }
+
+    [Fact]
+    public void The_timeline_shows_the_lines_that_the_opened_story_keeps()
+    {
+        var story = _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
+        Print("it has failed");
+        _console.Run.Wait(60);
+        Print([.. Enumerable.Repeat("routine", OutputLog.LinesMax)]);
+        _console.Wait(0).Terminal.App.Context.GotoStory("timeline", story);
+
+        Assert.Contains("│ it has failed", _console.Press("o").Screen);
+    }
+
+    [Fact]
+    public void A_story_that_loses_its_picture_keeps_fewer_lines()
+    {
+        _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
+        Print([.. Enumerable.Repeat("own", 300)]);
+        _console.Run.Wait(60);
+        Assert.Equal(300, _console.Run.Stories[0].Excerpt?.Output.Count);
+
+        for (var i = 0; i < ExcerptDraft.PicturesMax; i++)
+        {
+            _console.Run.Act("tasks force task(work-1) FAILED", 150);
+        }
+
+        Assert.Equal(101, _console.Run.Stories[0].Excerpt?.Output.Count);
     }
 
     [Fact]

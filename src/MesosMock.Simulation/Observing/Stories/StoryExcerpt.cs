@@ -11,27 +11,38 @@ internal sealed record StoryExcerpt(IReadOnlyList<OutputLine> Output, Timeline? 
 internal sealed class ExcerptDraft(ActionStory head, Simulator simulator)
 {
     /// <summary>A story keeps this many lines from its start, and as many from its end.</summary>
-    public const int LinesPerEnd = 50;
+    public const int LinesPerEnd = 500;
 
-    /// <summary>The most stories that keep a picture. Failed ones lose theirs last.</summary>
+    /// <summary>The most stories that keep a picture and <see cref="LinesPerEnd"/> lines. The
+    /// excerpts of the others are shortened, those of failed stories last.</summary>
     public const int PicturesMax = 50;
 
-    // The first of these is the line before the story, which proves that none is missing.
+    private const int LinesPerEndShortened = 50;
+
+    // The story's first lines. They begin with the last line before the story, so that a console
+    // can tell that no line of the story's start was dropped.
     private OutputLine[] _first = [];
     private bool _isOfFailure;
+    private bool _isShortened;
 
     /// <summary>Null before the story's first verdict.</summary>
     public StoryExcerpt? Taken { get; private set; }
 
-    /// <summary>A story may outlast its first lines, and a failed one goes on while its ratio hits.
-    /// </summary>
+    private IReadOnlyList<OutputLine> Output => simulator.Observers.Scheduler.View?.Output ?? [];
+
+    /// <summary>Saves the story's first lines early, since the log may drop them before the
+    /// verdict. Takes the excerpt as soon as the story fails, since a failed story stays open for
+    /// as long as its ratio causes failures.</summary>
     public void OnJudgement(StoryDraft story)
     {
         if (story.End.Judgement.Verdict == Verdict.Fail)
         {
             Take(story);
+            return;
         }
-        else if (head.Source != StorySource.Configuration && _first.Length <= LinesPerEnd)
+
+        var hasNewLines = Output is [.., var newest] && newest != _first.LastOrDefault();
+        if (head.Source != StorySource.Configuration && _first.Length <= LinesPerEnd && hasNewLines)
         {
             _first = FindFirst(LinesSince(head.Sequence));
         }
@@ -47,17 +58,27 @@ internal sealed class ExcerptDraft(ActionStory head, Simulator simulator)
         }
 
         _isOfFailure = story.HasFailed;
+        _isShortened = false;
         var since = LinesSince((head with { Hits = story.Hits.Views }).FirstEntry);
         var lines = FindFirst(since).UnionBy(since.TakeLast(LinesPerEnd), line => line.Number);
         Taken = new([.. lines], simulator.Observers.Timeline?.Read());
 
-        var pictured = simulator.Observers.Stories.Drafts.Select(other => other.Excerpt)
-            .Where(excerpt => excerpt.Taken?.Picture is not null)
+        var whole = simulator.Observers.Stories.Drafts.Select(other => other.Excerpt)
+            .Where(excerpt => excerpt is { Taken: not null, _isShortened: false })
             .OrderBy(excerpt => excerpt._isOfFailure);
-        foreach (var excerpt in pictured.SkipLast(PicturesMax))
+        foreach (var excerpt in whole.SkipLast(PicturesMax))
         {
-            excerpt.Taken = new(excerpt.Taken?.Output ?? [], Picture: null);
+            excerpt.Shorten();
         }
+    }
+
+    private void Shorten()
+    {
+        var lines = Taken?.Output ?? [];
+        _isShortened = true;
+        _first = [.. _first.Take(LinesPerEndShortened + 1)];
+        var ends = lines.Take(LinesPerEndShortened + 1).Union(lines.TakeLast(LinesPerEndShortened));
+        Taken = new([.. ends], Picture: null);
     }
 
     private OutputLine[] FindFirst(List<OutputLine> since) =>
@@ -66,7 +87,7 @@ internal sealed class ExcerptDraft(ActionStory head, Simulator simulator)
     /// <summary>The lines since a journal entry, after the last line before it.</summary>
     private List<OutputLine> LinesSince(long entry)
     {
-        var output = simulator.Observers.Scheduler.View?.Output ?? [];
+        var output = Output;
         var start = output.Count - 1;
         while (start > 0 && output[start].At.LastEntry >= entry)
         {
