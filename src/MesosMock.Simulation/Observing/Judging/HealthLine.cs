@@ -237,10 +237,20 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             Problem = problem,
             Doubt = judge.Doubt,
             DetectedAt = OutageDetection.Find(judge.Doubt, simulator),
-            Since = _trouble?.ProblemSince ?? simulator.Now,
+            Since = FindStart(problem),
             TimeLeft = timeLeft,
             IsRoutine = stories.KeepsFailing && IsRoutine(timeLeft),
         };
+    }
+
+    /// <summary>Other problems may hide an unacknowledged update for a while, so its age is the
+    /// time for which its agent has waited.</summary>
+    private Instant FindStart(Problem problem)
+    {
+        var unacknowledged = problem.Kind == ProblemKind.UpdateUnacknowledged
+            ? simulator.PendingStatuses.Views.FirstOrDefault(one => one.FrameworkId == Framework.Id)
+            : null;
+        return unacknowledged?.Since ?? _trouble?.ProblemSince ?? simulator.Now;
     }
 
     private PaceView? DescribePace(Judge judge)
