@@ -125,7 +125,8 @@ internal sealed class LintPane(TimelinePane timeline)
         new("open", "Enter", "shows message, remedy, source and evidence", OnRow(Describe)),
         new("all", "a", "lists all findings of this rule",
             OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
-        KeyBinding.InMenu("cause", "", 'c', "shows the last evidence in the Timeline",
+        KeyBinding.InMenu("cause", "", 'c',
+            "shows the last evidence in the Timeline, or the finding if that is gone",
             OnRow(ShowEvidence)),
     ];
 
@@ -176,13 +177,16 @@ internal sealed class LintPane(TimelinePane timeline)
 
         // Fall back to the lint finding's own timeline entry, which is kept longer than calls and
         // events.
-        if (isRevealed || timeline.TryReveal(IsOwnEntry))
-        {
-            context.Goto("timeline");
-        }
-        else
+        if (!isRevealed && !timeline.TryReveal(IsOwnEntry))
         {
             context.Notify("the timeline has no entry of this finding", Tone.Lost);
+            return;
+        }
+
+        context.Goto("timeline");
+        if (!isRevealed && row.Evidence.Count > 0)
+        {
+            context.Notify("the timeline no longer has the evidence; the finding does", Tone.Lost);
         }
     }
 

@@ -63,7 +63,7 @@ public sealed class LintPaneTests : IDisposable
 
         Assert.Matches(@"REVIVE of shop was refused, since it has no\W+Mesos-Stream-Id", screen);
         Assert.Matches("(?si)remedy: +Take Mesos-Stream-Id.*all\\W+other\\W+calls", screen);
-        Assert.Matches("[Ss]ource: ", screen);
+        Assert.Matches("[Ss]ource: +Apache Mesos, docs/", screen);
         Assert.Matches(@"[Ee]vidence:.*\n.*\d\d:\d\d:\d\d\.\d{3} call .*REVIVE", screen);
     }
 
@@ -86,6 +86,7 @@ public sealed class LintPaneTests : IDisposable
 
         Assert.Matches("evidence:.*\n.* call .*REVIVE", console.Press("9").Screen());
         Assert.Matches("▸.* lint +error CALL-STREAM-ID", console.Press("x", "c").Screen());
+        Assert.Contains("no longer has the evidence", console.Screen());
     }
 
     [Fact]

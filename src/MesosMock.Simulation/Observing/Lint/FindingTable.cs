@@ -132,7 +132,9 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
 
     private static string Truncate(string text) => TextLengths.Clip(text, TextLengthMax);
 
-    /// <summary>Everybody may read a finding, and its size has a bound.</summary>
+    /// <summary>Copies the journal entries of a finding's evidence, so that they outlast the
+    /// journal. The copies lack private parts, since everybody may read a finding, and long texts
+    /// are cut.</summary>
     private JournalEntry[] CopyEntries(IReadOnlyList<long> evidence) =>
     [
         .. evidence.Select(simulator.Journal.Find).OfType<JournalEntry>()

@@ -36,11 +36,12 @@ internal abstract class LintRule
     /// <summary>The subject of a finding that is about the framework itself.</summary>
     protected const string NoSubject = "";
 
-    protected const string HttpApi = "docs/scheduler-http-api.md";
-    protected const string Reconciliation = "docs/reconciliation.md";
-    protected const string HighAvailability = "docs/high-availability-framework-guide.md";
-    protected const string FrameworkGuide = "docs/app-framework-development-guide.md";
-    protected const string MasterValidation = "src/master/validation.cpp";
+    protected const string HttpApi = "Apache Mesos, docs/scheduler-http-api.md";
+    protected const string Reconciliation = "Apache Mesos, docs/reconciliation.md";
+    protected const string HighAvailability =
+        "Apache Mesos, docs/high-availability-framework-guide.md";
+    protected const string FrameworkGuide = "Apache Mesos, docs/app-framework-development-guide.md";
+    protected const string MasterValidation = "Apache Mesos, src/master/validation.cpp";
 
     public abstract LintRuleInfo Info { get; }
 

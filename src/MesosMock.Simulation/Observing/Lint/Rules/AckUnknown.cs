@@ -14,7 +14,7 @@ internal sealed class AckUnknown : FrameworkRule
             + "earlier framework id.",
         Remedy = "Send back the update's uuid unchanged. Do not acknowledge an update without a "
             + "uuid.",
-        Source = "src/master/master.cpp, Master::acknowledge",
+        Source = "Apache Mesos, src/master/master.cpp, Master::acknowledge",
     };
 
     public override Traffic Watches => Traffic.Acknowledgement;

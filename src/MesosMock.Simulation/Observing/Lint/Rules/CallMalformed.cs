@@ -14,7 +14,7 @@ internal sealed class CallMalformed : FrameworkRule
             + "415.",
         Spares = "Wrong stream ids, uuids and framework ids, which have their own rules.",
         Remedy = UsualRemedy,
-        Source = "src/master/http.cpp, Master::Http::scheduler",
+        Source = "Apache Mesos, src/master/http.cpp, Master::Http::scheduler",
     };
 
     public override void OnRequest(SeenRequest request)

@@ -15,7 +15,7 @@ internal sealed class CallUnknownId : FrameworkRule
         Fires = "3 calls have a framework id that the master does not know.",
         Spares = "Calls within 10 s of a TEARDOWN, a removal, a failover or a SUBSCRIBE.",
         Remedy = "Subscribe first, and use the id from SUBSCRIBED.",
-        Source = "src/master/http.cpp, Master::Http::scheduler",
+        Source = "Apache Mesos, src/master/http.cpp, Master::Http::scheduler",
         DependsOnTime = true,
     };
 

@@ -12,7 +12,7 @@ internal sealed class OfferOperationDropped : FrameworkRule
             + "operation has no id, so the framework is not told.",
         Spares = "An operation with an id; one on an offer that is no longer valid.",
         Remedy = "Correct the operation as the message says. Give it an id to get its status.",
-        Source = "docs/persistent-volume.md",
+        Source = "Apache Mesos, docs/persistent-volume.md",
     };
 
     public override Traffic Watches => Traffic.Accept;

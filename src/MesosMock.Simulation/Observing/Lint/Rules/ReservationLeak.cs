@@ -29,7 +29,7 @@ internal sealed class ReservationLeak : FrameworkRule
             + "live tasks; those that are made in advance, without a launch.",
         Remedy = "Look for your reservation in the offers before you RESERVE again, and UNRESERVE "
             + "what you no longer need. A reservation outlives its task and its framework.",
-        Source = "docs/reservation.md",
+        Source = "Apache Mesos, docs/reservation.md",
         DependsOnTime = true,
     };
 

@@ -16,7 +16,7 @@ internal sealed class SubDeadId : AttemptRule
             + "removed\".",
         Spares = "Fewer attempts, or another id.",
         Remedy = "Stop, or subscribe without an id as a new framework.",
-        Source = "src/master/master.cpp, Master::subscribe",
+        Source = "Apache Mesos, src/master/master.cpp, Master::subscribe",
     };
 
     public override void OnAttempt(Attempt attempt)

@@ -20,7 +20,7 @@ internal sealed class SubFight : FrameworkRule
             + "webui_url takes over; it exits at framework.duel, and a standby or a new process "
             + "subscribes.",
         Remedy = "Step down after ERROR \"Framework failed over\".",
-        Source = "src/master/master.cpp, Master::failoverFramework",
+        Source = "Apache Mesos, src/master/master.cpp, Master::failoverFramework",
     };
 
     public override void OnEnded(SeenStream stream)

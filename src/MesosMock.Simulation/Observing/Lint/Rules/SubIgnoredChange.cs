@@ -11,7 +11,7 @@ internal sealed class SubIgnoredChange : FrameworkRule
         Spares = "A change of any other field; a new framework id.",
         Remedy = "Send the old value; a task's command can name another user. Or send TEARDOWN, "
             + "which kills all tasks, and subscribe as a new framework.",
-        Source = "src/master/master.cpp",
+        Source = "Apache Mesos, src/master/master.cpp",
     };
 
     public override void OnSubscribed(SeenStream stream)

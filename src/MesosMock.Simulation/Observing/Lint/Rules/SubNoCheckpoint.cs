@@ -14,7 +14,7 @@ internal sealed class SubNoCheckpoint : FrameworkRule
         Spares = "No task was lost; the agent did not come back.",
         Remedy = "Set checkpoint in the FrameworkInfo of the first SUBSCRIBE. The master ignores "
             + "a change under the same framework id.",
-        Source = "docs/agent-recovery.md",
+        Source = "Apache Mesos, docs/agent-recovery.md",
     };
 
     public override Traffic Watches => Traffic.Update;

@@ -11,7 +11,7 @@ internal sealed class SubNotPartitionAware : FrameworkRule
         Fires = "A task runs again after it was TASK_LOST on an unreachable agent.",
         Spares = "The framework has the capability; the task did not come back.",
         Remedy = "Add the capability PARTITION_AWARE to learn whether a task may come back.",
-        Source = "docs/task-state-reasons.md",
+        Source = "Apache Mesos, docs/task-state-reasons.md",
     };
 
     public override Traffic Watches => Traffic.Update;

@@ -40,7 +40,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
             + "DESTROY the volume, or have an operator mark its agent gone. If the data is "
             + "replicated and the move is meant, put lint.ignore = [\"VOLUME-ABANDONED\"] into "
             + "the file of --config.",
-        Source = "docs/persistent-volume.md",
+        Source = "Apache Mesos, docs/persistent-volume.md",
     };
 
     public override Traffic Watches => Traffic.Accept;
