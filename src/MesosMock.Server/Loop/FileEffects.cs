@@ -36,7 +36,9 @@ internal sealed class FileEffects(
                     failures.Remove(RunFile.Journal, name);
                     return null;
                 default:
-                    return journal.TryEndRecord() ? null : "no record start is active";
+                    return journal.TryEndRecord()
+                        ? null
+                        : "there is no record to stop; record start FILE begins one";
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -83,7 +83,9 @@ internal static class ClusterActions
             Parameters =
             [
                 ClusterAction.Required(
-                    FileName, ParameterType.Text, "name of a file that does not exist"),
+                    FileName,
+                    ParameterType.Text,
+                    "name of a new file; one that the mock's working directory has is refused"),
             ],
             Undo = UndoKind.Healing,
         })

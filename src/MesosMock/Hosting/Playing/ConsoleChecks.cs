@@ -179,7 +179,7 @@ internal sealed class ConsoleChecks(LiveChecks live) : ICheckRunner, ICheckHost,
     private static CheckRun CreateFirstRun(CheckEntry entry) => new(entry, "the framework")
     {
         FrameworkId = new FrameworkId(""),
-        Note = "it starts",
+        Note = "the framework is starting",
     };
 
     private static CheckRun WithOtherAction(CheckRun run, long sequence)
