@@ -69,7 +69,11 @@ internal sealed class TimelineFeed(int rowsMax)
         {
             if (withoutFrequent && IsFrequent(entry))
             {
-                Miss(IsNotable(entry) ? entry.Sequence : 0);
+                if (IsNotable(entry))
+                {
+                    Miss(entry.Sequence);
+                }
+
                 continue;
             }
 
@@ -92,13 +96,19 @@ internal sealed class TimelineFeed(int rowsMax)
             var newerHalf = (rowsMax + 1) / 2;
             var older = _rows.SkipLast(newerHalf);
             var frequent = older.Where(row => IsFrequent(row.Entry)).Take(excess).ToHashSet();
-            Miss(frequent.Max(row => (long?)row.Entry.Sequence) ?? 0);
-            _rows.RemoveAll(frequent.Contains);
+            if (frequent.Count > 0)
+            {
+                Miss(frequent.Max(row => row.Entry.Sequence));
+                _rows.RemoveAll(frequent.Contains);
+            }
         }
 
         var dropped = _rows.Count - rowsMax;
-        Miss(dropped > 0 ? _rows[dropped - 1].Entry.Sequence : 0);
-        _rows.RemoveRange(0, dropped);
+        if (dropped > 0)
+        {
+            Miss(_rows[dropped - 1].Entry.Sequence);
+            _rows.RemoveRange(0, dropped);
+        }
     }
 
     private void AddEntry(in JournalEntry entry)
