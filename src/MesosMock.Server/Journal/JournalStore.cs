@@ -184,6 +184,11 @@ internal sealed class JournalStore : IJournal, IClusterJournal, IDisposable
             UserFile.ThrowIfFull(path);
 
             // The file name may come over the network, so an existing file is never overwritten.
+            if (File.Exists(path))
+            {
+                throw new IOException("the file already exists; name a new one");
+            }
+
             var record = new LineFile(path, FileMode.CreateNew, OnRecordFailed);
             _record?.Dispose();
             _record = record;
