@@ -83,7 +83,7 @@ public sealed class OutputTests
     {
         Print([.. Enumerable.Range(0, 100).Select(number => $"early {number}")]);
         _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
-        Print([.. Enumerable.Range(0, 600).Select(number => $"first {number}")]);
+        Print([.. Enumerable.Range(0, 1_100).Select(number => $"first {number}")]);
         _console.Run.Wait(1);
         Print([.. Enumerable.Range(0, OutputLog.LinesMax).Select(number => $"own {number}")]);
         _console.Run.Wait(60);
@@ -91,11 +91,11 @@ public sealed class OutputTests
 
         var start = _console.Wait(0).Press("W o").Screen;
         var pages = string.Concat(
-            Enumerable.Range(0, 50).Select(_ => _console.Press("PageDown").Screen));
+            Enumerable.Range(0, 100).Select(_ => _console.Press("PageDown").Screen));
 
         Assert.Matches("▸ [0-9:.]+ first 0 ", start);
         Assert.DoesNotContain("may be gone", start);
-        Assert.Matches("first 499 .*\n.* 1,600 lines are not kept .*\n.* own 1500 ", pages);
+        Assert.Matches("first 999 .*\n.* 1,100 lines are not kept .*\n.* own 1000 ", pages);
         Assert.Matches("own 1999 .*\n.* 2,000 lines are not kept .*\n.* routine ", pages);
     }
 

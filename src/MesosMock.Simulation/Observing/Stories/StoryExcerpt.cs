@@ -11,7 +11,7 @@ internal sealed record StoryExcerpt(IReadOnlyList<OutputLine> Output, Timeline? 
 internal sealed class ExcerptDraft(ActionStory head, Simulator simulator)
 {
     /// <summary>A story keeps this many lines from its start, and as many from its end.</summary>
-    public const int LinesPerEnd = 500;
+    public const int LinesPerEnd = 1_000;
 
     /// <summary>The most stories that keep a picture and <see cref="LinesPerEnd"/> lines. The
     /// excerpts of the others are shortened, those of failed stories last.</summary>
