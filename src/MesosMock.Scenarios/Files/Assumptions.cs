@@ -35,6 +35,10 @@ internal sealed record Assumptions : JudgeSettings
     /// wait.</summary>
     public bool EndsAtFailure { get; init; }
 
+    /// <summary>Whether the result must say if the tasks of a lost agent would fit elsewhere, which
+    /// decides the steps of later checks. The search is costly in a large cluster.</summary>
+    public bool SeeksSpareAgent { get; init; }
+
     /// <summary>Whether the user may turn the time limits off, as in a replay. Any other scenario
     /// must end.</summary>
     public bool AllowsDebugger { get; init; }

@@ -491,10 +491,10 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         return isLearned ? $"{Replicas}" : null;
     }
 
-    /// <summary>Only checks ask for the room, which is smallest when most tasks run.</summary>
+    /// <summary>The room for moved tasks is smallest when most tasks run.</summary>
     private void ObserveRoom()
     {
-        if (Assumptions.KnowsEndOfFailure && Running.Count() > _runningMax)
+        if (Assumptions.SeeksSpareAgent && Running.Count() > _runningMax)
         {
             _runningMax = Running.Count();
             _hasSpareAgent = SpareAgents.Exist(Running, _simulator);

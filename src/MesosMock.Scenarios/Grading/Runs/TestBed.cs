@@ -142,6 +142,7 @@ internal sealed class TestBed(
         {
             Name = plan.Framework,
             EndsAtFailure = true,
+            SeeksSpareAgent = true,
             SubscribeTimeout = LearningTime,
         };
         scenario = scenario with { Assumptions = assumptions };
