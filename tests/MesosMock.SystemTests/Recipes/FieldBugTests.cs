@@ -104,8 +104,15 @@ public sealed class FieldBugTests
     {
         const string OnEvent = "    def on_event(self, event):\n";
         var idles = new EditedRun("", OnError, $"{OnError}        time.sleep(600)\n");
+
+        // The framework reads the answers to its first RECONCILE only after a late second one.
+        const string SecondReconcile = "self.reconcile_at = now() + RECONCILE_EVERY";
         var crashesAtUnknown = new EditedRun(
-            "", OnUpdate, $"{OnUpdate}        assert status[\"state\"] != \"TASK_UNKNOWN\"\n");
+            "",
+            OnUpdate,
+            $"{OnUpdate}        assert status[\"state\"] != \"TASK_UNKNOWN\"\n",
+            SecondReconcile,
+            $"{SecondReconcile}; time.sleep(0.3)");
         var crashesAtRescind = new EditedRun(
             "", OnEvent, $"{OnEvent}        assert event[\"type\"] != \"RESCIND\"\n");
 

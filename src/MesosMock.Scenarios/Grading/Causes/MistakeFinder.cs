@@ -14,6 +14,10 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
     // Events that are this close were sent together.
     private static readonly TimeSpan BurstTime = TimeSpan.FromMilliseconds(100);
 
+    // A framework often sends two RECONCILEs before it reads an answer. On a busy computer, the
+    // answers are then this far apart.
+    private static readonly TimeSpan AnswersTime = TimeSpan.FromSeconds(2);
+
     // An offer that comes this soon after a task's end may fall into the framework's backoff.
     private static readonly TimeSpan BackoffTime = TimeSpan.FromSeconds(3);
 
@@ -142,10 +146,14 @@ internal sealed partial class MistakeFinder(CheckResult result, IReadOnlyList<Ta
 
         var lastCall = Entries.Latest(entry => entry.Kind == JournalKind.Call);
         var burst = Entries.Where(IsInbound)
-            .Where(one => one.Sequence > lastCall?.Sequence || last.Time - one.Time <= BurstTime)
+            .Where(one => one.Sequence > lastCall?.Sequence
+                || last.Time - one.Time <= FindBurstTime(one))
             .ToList();
         var withoutHeartbeats = burst.FindAll(entry => !entry.Is(EventType.Heartbeat));
         return withoutHeartbeats is [] ? [last] : withoutHeartbeats;
+
+        TimeSpan FindBurstTime(JournalEntry entry) =>
+            entry.IsReconciliation && last.IsReconciliation ? AnswersTime : BurstTime;
     }
 
     /// <summary>The message by which exits in several checks are grouped.</summary>
