@@ -25,6 +25,16 @@ public sealed class DesignLimitTests
         Assert.Equal(size, grade.Facts.LearnDesign(grade.Checks[0]).GangSize);
     }
 
+    /// <summary>Without one, checks add an agent, whose offer hides a missing REVIVE.</summary>
+    [Fact]
+    [Trait(Tier.Name, Tier.Fast)]
+    public async Task Grading_sees_a_spare_agent_while_it_observes_the_framework()
+    {
+        var grade = await RunAsync(new(), Only("baseline"));
+
+        Assert.True(grade.Facts.Seen.HasSpareAgent);
+    }
+
     [Theory]
     [InlineData(2, false)]
     [InlineData(3, true)]
