@@ -80,7 +80,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     }
 
     /// <summary>Removes an item.</summary>
-    /// <param name="slot">The item's slot in this list; valid for one removal.</param>
+    /// <param name="slot">The item's slot in this list. The caller must clear it, since its page
+    /// would keep all later pages in memory.</param>
     public void Remove(PageSlot slot)
     {
         var page = (Page)slot.Page!; // a taken slot has a page

@@ -53,6 +53,7 @@ internal sealed class OfferTable(Simulator simulator)
         var wasRemoved = _offers.Remove(offer.Number);
         Invariant.Holds(wasRemoved);
         offer.Framework.Offers.Remove(offer.PageSlot);
+        offer.PageSlot = default;
         offer.Agent.Offers.Remove(offer);
         simulator.Metrics.Offer(offer.Role, offer.Resources, sign: -1);
         OnChanged(offer.Framework, offer.Agent);

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -193,4 +194,35 @@ public class OffersTests
         var master = plain.Events[0].Subscribed!.MasterInfo!;
         Assert.Equal("eu", master.Domain!.FaultDomain!.Region.Name);
     }
+
+    [Fact]
+    public void An_ended_offer_that_is_still_known_keeps_no_memory_of_later_offers()
+    {
+        var cluster = new TestCluster(TestCluster.Options(2));
+        var framework = cluster.Subscribe();
+        var first = framework.Record.Offers.First!;
+        DeclineOldest(times: 100);
+        var page = WatchPageOfOldestOffer(framework);
+
+        DeclineOldest(times: 300);
+
+        GC.Collect();
+        Assert.False(page.IsAlive);
+        GC.KeepAlive(first);
+
+        void DeclineOldest(int times)
+        {
+            for (var i = 0; i < times; i++)
+            {
+                var id = framework.Record.Offers.First!.Id;
+                framework.Decline(framework.Offers.Last(offer => offer.Id == id), refuseSeconds: 0);
+                cluster.Advance(1);
+            }
+        }
+    }
+
+    // Not inlined, so that the test's own stack frame does not keep the page alive.
+    [MethodImpl(MethodImplOptions.NoInlining)]
+    private static WeakReference WatchPageOfOldestOffer(TestFramework framework) =>
+        new(framework.Record.Offers.First!.PageSlot.Page);
 }
