@@ -29,14 +29,13 @@ internal static class PrivateParts
     public static WriteFailure WithoutPrivateParts(this WriteFailure failure) =>
         new(failure.File, TaskSecrets.Mask, OnlyOwnerMay("see the file and the cause"));
 
-    public static bool HasPrivateParts(this ActionStory story) =>
-        story.Steps.Any(IsPrivate) || story.Excerpt is { Output: [_, ..] };
+    public static bool HasPrivateParts(this ActionStory story) => story.Steps.Any(IsPrivate);
 
-    public static ActionStory WithoutPrivateParts(this ActionStory story) => story with
-    {
-        Steps = [.. story.Steps.Where(step => !IsPrivate(step))],
-        Excerpt = story.Excerpt is { } excerpt ? excerpt with { Output = [] } : null,
-    };
+    /// <summary>The excerpt stays the same object, since snapshots share it by its identity. It
+    /// leaves the mock only by <c>StoryCopies.CopyExcerpt</c>, which withholds its output.
+    /// </summary>
+    public static ActionStory WithoutPrivateParts(this ActionStory story) =>
+        story with { Steps = [.. story.Steps.Where(step => !IsPrivate(step))] };
 
     /// <summary>Of the messages that can be held, only calls describe tasks.</summary>
     public static HeldMessageView WithoutPrivateParts(

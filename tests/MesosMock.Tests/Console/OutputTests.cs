@@ -143,6 +143,24 @@ public sealed class OutputTests
             .Any(piece => piece.Span.IndexOf("hunter2"u8) >= 0);
     }
 
+    [Fact]
+    public void The_console_of_another_user_follows_a_story_that_keeps_lines()
+    {
+        var writer = new SnapshotWriter(OwnerGuard.TaskSecrets);
+        var counts = new List<int>();
+        _console.Run.Act($"tasks force task({FirstTask}) FAILED", 0);
+        Print("a line");
+        _console.Run.Wait(60);
+
+        foreach (var view in new[] { _console.Run.Cluster.View, new TestCluster().Cluster.View })
+        {
+            Assert.NotEmpty(writer.Write(new ClusterSnapshot { View = view }).ToList());
+            counts.Add(writer.ObjectCount);
+        }
+
+        Assert.True(counts[1] < counts[0], "the writer has released the story");
+    }
+
     [Theory]
     [InlineData("word ")]
     [InlineData("x")]
