@@ -359,6 +359,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
         JournalFindings(now);
         _log?.EndTurn(now);
+        RealTime?.EndCall();
         _waits?.AfterTurn(_cluster);
         RealTime?.EndTurn(NeedsTurns, _tick);
         _wakeUp.ArmFor(_cluster.NextDue);

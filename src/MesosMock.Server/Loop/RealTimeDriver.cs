@@ -20,6 +20,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
     private TimeSpan _lastTurnAt;
     private TimeSpan _lastTurnLength;
     private TimeSpan? _callAt;
+    private TimeSpan _callLength;
     private bool _isArmed;
     private volatile bool _hasFired;
 
@@ -41,11 +42,22 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
 
         real.Now = now - real.Stalled;
         _callAt = null;
+        _callLength = TimeSpan.Zero;
     }
 
-    /// <summary>The rest of the turn handles a scheduler's call. A framework that keeps the mock
-    /// busy must not gain time by that.</summary>
+    /// <summary>The turn handles a scheduler's call until <see cref="EndCall"/>. A framework that
+    /// keeps the mock busy must not gain time by that.</summary>
     public void BeginCall() => _callAt = _isArmed ? time.GetElapsedTime(_start) : _lastTurnAt;
+
+    /// <summary>The rest of the turn is the mock's own work. Does nothing in a turn without a call.
+    /// </summary>
+    public void EndCall()
+    {
+        if (_callAt is { } start)
+        {
+            _callLength = time.GetElapsedTime(_start) - start;
+        }
+    }
 
     /// <param name="needsTurns">Whether an observer waits for time to pass.</param>
     /// <param name="wake">Triggers a turn.</param>
@@ -62,7 +74,7 @@ internal sealed class RealTimeDriver(RealTime real, TimeProvider time, bool dete
 
         _isArmed = needsTurns;
         _lastTurnLength = needsTurns
-            ? (_callAt ?? time.GetElapsedTime(_start)) - _lastTurnAt
+            ? time.GetElapsedTime(_start) - _lastTurnAt - _callLength
             : TimeSpan.Zero;
     }
 

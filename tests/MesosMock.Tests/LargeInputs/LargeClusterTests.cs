@@ -2,6 +2,7 @@ using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Tests.Journal;
 using MesosMock.Tests.ScenarioFiles;
+using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.Tests.LargeInputs;
 
@@ -133,11 +134,39 @@ public sealed class LargeClusterTests
                 }
 
                 time.Advance(turnLength);
+                driver.EndCall();
                 driver.EndTurn(needsTurns: true, () => { });
             }
 
             host.Pass(1);
         }
+    }
+
+    [Fact]
+    public async Task The_waits_after_a_call_do_not_count_against_its_framework()
+    {
+        var world = Fill(tasks: 2000);
+        var cluster = world.Cluster;
+        var real = cluster.Simulator.Observers.RealTime;
+        var time = new FakeTimeProvider();
+        var waitLength = TimeSpan.FromMilliseconds(40);
+        using var journal = new JournalStore(10, null, TimeProvider.System);
+        var waits = new PendingWaits(journal) { Observer = _ => time.Advance(waitLength) };
+        var clock = new SimulationClock(new FakeTimeProvider(), cluster.Now, 1);
+        using var loop =
+            new ClusterLoop(cluster.Cluster, clock, new(NullLogger.Instance), new(), null, waits)
+            {
+                RealTime = new(real, time, detectsStalls: true),
+            };
+        var revive = new Call { Type = CallType.Revive, FrameworkId = world.Framework.Id };
+
+        for (var call = 0; call < 3; call++)
+        {
+            await loop.PostAsync(new Command.Scheduler(world.Framework.StreamId, revive));
+        }
+
+        // A turn's length is recorded when the next turn begins.
+        Assert.Equal(2 * waitLength, real.Starved);
     }
 
     [Fact]
