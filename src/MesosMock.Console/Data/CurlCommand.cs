@@ -48,11 +48,12 @@ internal sealed class CurlCommand(bool isForPowerShell)
     /// interactive zsh runs a line that begins with #.</summary>
     public string WithNotes(TrafficRecord record, string url)
     {
-        var masked = record.Headers
-            .Where(header => header.Value.EndsWith(TaskSecrets.Mask, StringComparison.Ordinal))
-            .Select(header => $"fill in the header {header.Key}: Traffic does not keep secrets");
+        // A user may paste the notes into a shell, too, so they have none of the client's text.
+        var showsMask = record.Headers
+            .Any(header => header.Value.EndsWith(TaskSecrets.Mask, StringComparison.Ordinal));
+        var fillIn = showsMask ? "fill in the masked headers: Traffic does not keep secrets" : "";
         string[] notes = record.IsCall
-            ? [TrafficTexts.Missing(record), .. masked]
+            ? [TrafficTexts.Missing(record), fillIn]
             : ["this command opens a stream like that of the event"];
         return string.Join("\n\n", notes.Where(note => note is not "").Prepend(Of(record, url)));
     }

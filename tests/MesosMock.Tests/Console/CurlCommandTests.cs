@@ -87,10 +87,11 @@ public sealed class CurlCommandTests
     [Fact]
     public void The_page_says_that_credentials_must_be_filled_in()
     {
-        var call = Sent with { Headers = [new("Authorization", "Basic ***")] };
+        var call = Sent with { Headers = [new("Authorization", "Basic ***"), new("`id`", "***")] };
 
-        Assert.EndsWith(
-            "fill in the header Authorization: Traffic does not keep secrets", Shown(call));
+        Assert.Equal(
+            $"{Curl(call)}\n\nfill in the masked headers: Traffic does not keep secrets",
+            Shown(call));
         Assert.Equal(Curl(Sent), Shown(Sent));
     }
 
