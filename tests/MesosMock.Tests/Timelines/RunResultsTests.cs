@@ -54,6 +54,18 @@ public sealed class RunResultsTests
     }
 
     [Fact]
+    public void A_result_keeps_its_story_without_the_excerpt()
+    {
+        var run = new HandRun(Bug.IgnoresFailed);
+        run.Act(Fail, 130);
+
+        Update(run);
+
+        Assert.NotNull(Assert.Single(run.Cluster.View.Stories).Excerpt);
+        Assert.True(Assert.Single(_results.All).Story is { Excerpt: null });
+    }
+
+    [Fact]
     public void The_last_replay_of_each_story_is_listed_after_the_failures()
     {
         var first = new HandRun(Bug.IgnoresFailed);
