@@ -126,7 +126,7 @@ internal sealed class LintPane(TimelinePane timeline)
         new("all", "a", "lists all findings of this rule",
             OnRow((row, _) => UseFilter($"rule:={row.Rule}"))),
         KeyBinding.InMenu("cause", "", 'c',
-            "shows the last evidence in the Timeline, or the finding if that is gone",
+            "shows the last evidence in the Timeline; without evidence, the finding",
             OnRow(ShowEvidence)),
     ];
 

@@ -85,7 +85,7 @@ internal static class ClusterActions
                 ClusterAction.Required(
                     FileName,
                     ParameterType.Text,
-                    "name of a new file; one that the mock's working directory has is refused"),
+                    "name of a new file in the mock's working directory"),
             ],
             Undo = UndoKind.Healing,
         })
