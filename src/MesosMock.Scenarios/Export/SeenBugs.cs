@@ -197,9 +197,12 @@ internal sealed class SeenBugs
 
         var from = problem.From + Moment;
         var start = step.Action.Entry.Time + from;
-        var laterChanges =
-            _written.SelectMany(StepList.FindPlannedChanges).Where(time => time > start).ToList();
-        var isSeenByLastPoll = laterChanges.Count == 0 && step == _written[^1];
+
+        // After the last step, a failure that some step has ended no longer changes anything.
+        var isLast = step == _written[^1];
+        var laterChanges = _written.Where(other => !isLast || !_steps.IsEnded(other))
+            .SelectMany(StepList.FindPlannedChanges).Where(time => time > start).ToList();
+        var isSeenByLastPoll = laterChanges.Count == 0 && isLast;
         if (isSeenByLastPoll)
         {
             return null;

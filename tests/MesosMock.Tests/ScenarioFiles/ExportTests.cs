@@ -1,4 +1,6 @@
+using MesosMock.Tests.Grading;
 using MesosMock.Tests.Journal;
+using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.ScenarioFiles;
 
@@ -320,6 +322,20 @@ public sealed class ExportTests
         _world.Act("heal");
 
         Assert.DoesNotContain("[cluster", Write([]).Scenario!.Text);
+    }
+
+    [Fact]
+    public async Task A_problem_after_the_undo_of_a_timed_failure_is_awaited_only_once()
+    {
+        var run = new HandRun(Bug.KeepsReplacedTasks);
+        run.Act("agents partition task({task}) --detect 1s --return-after 60s", 10);
+        run.Act("undo", 130);
+
+        var text = run.ExportFailed();
+
+        Assert.Single(text.Split('\n'), line => line.Contains("expect = "));
+        Assert.Equal(Verdict.Fail, (await HandRun.PlayAsync(text, Bug.KeepsReplacedTasks)).Verdict);
+        Assert.Equal(Verdict.Pass, (await HandRun.PlayAsync(text, Bug.None)).Verdict);
     }
 
     private void Refuse(string line) =>
