@@ -215,8 +215,10 @@ internal sealed class DesignedFramework(
             return;
         }
 
-        // A task on an agent that the test has cut off is not healthy.
-        var isCutOff = _cluster.View.FindAgent(victim.Agent) is { IsPartitioned: true };
+        // A task on an agent that the test has cut off is not healthy. A view is costly, so only a
+        // framework that is about to do this harm looks at one.
+        var isCutOff = IsDue(Harm.Relaunches)
+            && _cluster.View.FindAgent(victim.Agent) is { IsPartitioned: true };
         if (!isCutOff && TryBegin(Harm.Relaunches))
         {
             account.HarmedAt = Now;
