@@ -86,8 +86,12 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>Whether other copies of the framework run.</summary>
     public bool HasNeighbours { get; init; }
 
+    /// <summary>How long from its start the framework gets no processor.</summary>
+    public TimeSpan StarvedUntil { get; set; }
+
     /// <summary>Whether the framework waits for a processor, and gets none.</summary>
-    public bool IsStarved => _firstActionAt + _traits.StarvedFor > Now
+    public bool IsStarved => StarvedUntil > Now
+        || _firstActionAt + _traits.StarvedFor > Now
         || (_traits.Stall is { IsOfMock: false } stall
             && SinceFirstAction > stall.After && SinceFirstAction <= stall.After + stall.Lasts);
 

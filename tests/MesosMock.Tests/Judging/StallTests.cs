@@ -1,4 +1,6 @@
+using MesosMock.Tests.Grading;
 using MesosMock.Tests.ScenarioFiles;
+using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;
 
@@ -39,6 +41,25 @@ public sealed class StallTests
         host.ExitCode = crashes ? 1 : null;
 
         Assert.Equal(expected, host.Finish());
+    }
+
+    [Theory]
+    [InlineData(true, 0, "Fail")]
+    [InlineData(true, 50, "Pass")]
+    [InlineData(true, 200, "Unclear TooSlow")]
+    [InlineData(false, 0, "Fail")]
+    [InlineData(false, 50, "Pass")]
+    [InlineData(false, 200, "Unclear TooSlow")]
+    public void A_wait_leaves_out_the_time_in_which_a_framework_was_starved_before_it_subscribed(
+        bool precedesAction, int starvedSeconds, string expected)
+    {
+        var run = new HandRun(new FrameworkTraits { Boot = 80 }, seconds: 0);
+        run.Runner.StarvedUntil = TimeSpan.FromSeconds(starvedSeconds);
+
+        var judgement = run.Ask(
+            new() { Timeout = TimeSpan.FromMinutes(1), PrecedesAction = precedesAction });
+
+        Assert.Equal(expected, $"{judgement.Verdict} {judgement.Doubt?.Kind}".TrimEnd());
     }
 
     [Fact]

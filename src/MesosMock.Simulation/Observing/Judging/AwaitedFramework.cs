@@ -50,6 +50,9 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// one.</summary>
     public bool IsGone => History.Last?.Problem is { IsExit: true };
 
+    // Created at its first use, since it reads observers that do not exist before.
+    private PollSource AbsencePolls => field ??= new(simulator);
+
     private TimeSpan Now => simulator.Observers.RealTime.Now;
 
     private bool AreStoriesOpen => simulator.Observers.Failures.IsFollowing;
@@ -134,7 +137,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         if (Judge is not { } judge)
         {
             var absence = new Problem(ProblemKind.NotSubscribed, "the framework");
-            _absence.Add(new Poll(Now) { Problem = absence });
+            _absence.Add(AbsencePolls.Take() with { Problem = absence });
             return;
         }
 

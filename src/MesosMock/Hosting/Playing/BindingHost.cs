@@ -152,11 +152,11 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
     /// time.</returns>
     private async Task<FrameworkView?> AwaitFrameworkAsync(CancellationToken cancellationToken)
     {
-        var start = live.Time.GetTimestamp();
+        var deadline = await live.Server.ReadAsync(ReadClock) + SubscribeTimeout;
         while (live.Supervisor?.Process?.ExitCode is null || live.IsSupervised)
         {
             var framework = await live.Server.ReadAsync(FindFirst);
-            if (framework is not null || live.Time.GetElapsedTime(start) > SubscribeTimeout)
+            if (framework is not null || await live.Server.ReadAsync(ReadClock) > deadline)
             {
                 return framework;
             }
@@ -165,6 +165,8 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         }
 
         return null;
+
+        static TimeSpan ReadClock(Cluster cluster) => cluster.Simulator.Observers.RealTime.Ran;
 
         static FrameworkView? FindFirst(Cluster cluster) =>
             cluster.Simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.View;
