@@ -92,7 +92,7 @@ internal sealed class DrawnLoop
 
         while (!IsRed(run) && run.Runner.Now.TotalSeconds < StorySecondsMax)
         {
-            run.Wait(1);
+            run.Runner.Wait(1);
         }
 
         return run;
