@@ -99,6 +99,7 @@ internal sealed class Palette(
     private PaletteEntry? _proposed;
     private PaletteEntry? _ofStatus;
     private int _historyIndex = history.Count;
+    private (string Words, PaletteEntry[] Entries) _targets = ("", []);
 
     public override string Title => "command";
 
@@ -234,8 +235,14 @@ internal sealed class Palette(
             .Where(match => match.Score > 0)
             .OrderByDescending(match => match.Score)
             .Select(match => match.Entry);
-        var targets = typed.Length > 1 ? findTargets(typed).ToArray() : [];
-        _found = [.. targets, .. names];
+
+        // A search of 50,000 tasks takes 45 ms, and a command's arguments do not change its result.
+        if (typed != _targets.Words)
+        {
+            _targets = (typed, typed.Length > 1 ? [.. findTargets(typed)] : []);
+        }
+
+        _found = [.. _targets.Entries, .. names];
         if (_found.Count == 0)
         {
             // The second word may be an argument of a command of one word.
