@@ -236,7 +236,7 @@ internal sealed class Palette(
             .OrderByDescending(match => match.Score)
             .Select(match => match.Entry);
 
-        // A search of 50,000 tasks takes 45 ms, and a command's arguments do not change its result.
+        // A search of 50,000 tasks takes 45 ms, so typing a command's arguments does not repeat it.
         if (typed != _targets.Words)
         {
             _targets = (typed, typed.Length > 1 ? [.. findTargets(typed)] : []);
