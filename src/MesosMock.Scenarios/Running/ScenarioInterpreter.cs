@@ -172,8 +172,8 @@ internal sealed class ScenarioInterpreter
         }
 
         var waitBegan = _run.Now;
-        var limitBegan = _run.TimedNow;
         var time = _run.Cluster.Simulator.Observers.RealTime;
+        var limitBegan = _run.TimedNow - time.Starved;
         while (_run.Subject.Name is null)
         {
             // A command that exits successfully may have left the framework running in the
@@ -185,7 +185,7 @@ internal sealed class ScenarioInterpreter
                 yield break;
             }
 
-            var waited = _run.TimedNow - limitBegan - time.Starved;
+            var waited = _run.TimedNow - time.Starved - limitBegan;
             if (SubscribeTimeout is { } timeout && waited > timeout)
             {
                 var limit = DurationText.Format(timeout);

@@ -62,6 +62,24 @@ public sealed class StallTests
         Assert.Equal(expected, $"{judgement.Verdict} {judgement.Doubt?.Kind}".TrimEnd());
     }
 
+    [Theory]
+    [InlineData(0, "no framework subscribed in 1m")]
+    [InlineData(10, null)]
+    public void Only_starvation_during_its_wait_lets_a_scenario_wait_longer_for_a_framework(
+        int starvedAt, string? expected)
+    {
+        var host = new TestHost("{ expect = 'steady' },");
+        if (starvedAt > 0)
+        {
+            host.Pass(starvedAt);
+        }
+
+        host.World.Cluster.Simulator.Observers.RealTime.Starved = TimeSpan.FromMinutes(1);
+        host.Pass(90);
+
+        Assert.Equal(expected, host.Result?.AbortReason);
+    }
+
     [Fact]
     public void A_scenario_judges_the_second_subscription_if_the_first_one_is_abandoned()
     {
