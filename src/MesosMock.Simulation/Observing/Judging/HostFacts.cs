@@ -52,9 +52,6 @@ internal sealed class RealTime(Simulator simulator)
     /// </summary>
     public TimeSpan Lost => Starved + _stalledWithinNow;
 
-    /// <summary>The rest of <see cref="Now"/>, in which both could run.</summary>
-    public TimeSpan Ran => Now - Lost;
-
     /// <summary>The total real time in which the mock's process was stalled or suspended.</summary>
     public TimeSpan Stalled { get; private set; }
 

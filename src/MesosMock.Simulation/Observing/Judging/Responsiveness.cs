@@ -88,7 +88,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
 
         // An offer also grows old while the mock or the framework stands still.
         var time = simulator.Observers.RealTime;
-        var ran = time.Ran;
+        var ran = Now - time.Lost;
         if (_oldest?.Offer != offer)
         {
             var age = (simulator.Now - offer.MadeAt) / simulator.Clock.Speed;

@@ -53,7 +53,14 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         }
 
         var check = CheckCatalogue.Find(id);
-        if (await AwaitFrameworkAsync(cancellationToken) is not { } framework)
+        var (framework, doubt) = await AwaitFrameworkAsync(cancellationToken);
+        if (doubt is not null)
+        {
+            var sentence = $"no framework subscribed, and {doubt.Text}";
+            return new PlayOutcome($"check {id}", Verdicts.OfUnmetWait(doubt), sentence);
+        }
+
+        if (framework is null)
         {
             var reason = live.Supervisor?.Process?.ExitCode is { } code
                 ? FailureText.OfExit(code)
@@ -148,25 +155,38 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         }
     }
 
-    /// <returns>Null if the framework's process has exited, or the framework has not subscribed in
-    /// time.</returns>
-    private async Task<FrameworkView?> AwaitFrameworkAsync(CancellationToken cancellationToken)
+    /// <summary>Waits for a framework to subscribe. The time in which its process cannot run does
+    /// not count, until twice the limit has passed.</summary>
+    /// <returns>No framework if its process has exited or the time is up, and then why it may not
+    /// be to blame.</returns>
+    private async Task<(FrameworkView? Framework, Doubt? Doubt)> AwaitFrameworkAsync(
+        CancellationToken cancellationToken)
     {
-        var deadline = await live.Server.ReadAsync(ReadClock) + SubscribeTimeout;
+        var lostBefore = await live.Server.ReadAsync(ReadLost);
+
+        // Adding up the pauses leaves out a stall of the mock.
+        var waited = TimeSpan.Zero;
         while (live.Supervisor?.Process?.ExitCode is null || live.IsSupervised)
         {
             var framework = await live.Server.ReadAsync(FindFirst);
-            if (framework is not null || await live.Server.ReadAsync(ReadClock) > deadline)
+            var lost = await live.Server.ReadAsync(ReadLost) - lostBefore;
+            if (framework is not null || waited - lost >= SubscribeTimeout)
             {
-                return framework;
+                return (framework, Doubt: null);
+            }
+
+            if (waited >= 2 * SubscribeTimeout)
+            {
+                return (Framework: null, Doubt.OfSlowComputer(lost));
             }
 
             await Task.Delay(PollInterval, live.Time, cancellationToken);
+            waited += PollInterval;
         }
 
-        return null;
+        return (Framework: null, Doubt: null);
 
-        static TimeSpan ReadClock(Cluster cluster) => cluster.Simulator.Observers.RealTime.Ran;
+        static TimeSpan ReadLost(Cluster cluster) => cluster.Simulator.Observers.RealTime.Lost;
 
         static FrameworkView? FindFirst(Cluster cluster) =>
             cluster.Simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.View;
