@@ -11,7 +11,7 @@ public sealed class SlowStartTests
     [InlineData(0, 0, "Fail after 60 s: no framework subscribed in 1m")]
     [InlineData(0, 300, "Fail after 60 s: no framework subscribed in 1m")]
     [InlineData(30, 0, "Fail after 90 s: no framework subscribed in 1m")]
-    [InlineData(300, 0, "Unclear after 120 s: no framework subscribed, and the computer was too")]
+    [InlineData(300, 0, "Unclear after 120 s: no framework subscribed: the computer was too slow")]
     public async Task A_check_waits_for_a_minute_in_which_the_framework_and_the_mock_could_run(
         int starvedSeconds, int stalledSeconds, string expected)
     {

@@ -62,6 +62,21 @@ public sealed class StallTests
         Assert.Equal(expected, $"{judgement.Verdict} {judgement.Doubt?.Kind}".TrimEnd());
     }
 
+    [Fact]
+    public void A_wait_with_its_own_timeout_does_not_call_starvation_a_delay_of_the_mock()
+    {
+        var run = new HandRun(new FrameworkTraits(), seconds: 0);
+        run.Runner.StarvedUntil = TimeSpan.FromMinutes(1);
+        var steady = WaitExpression.Of(new() { OwnTimeout = TimeSpan.FromSeconds(10) });
+
+        while (!steady.IsMet(run.Cluster) && run.Runner.Now < TimeSpan.FromSeconds(10))
+        {
+            run.Runner.Wait(0.25);
+        }
+
+        Assert.Equal(DoubtKind.TooSlow, steady.Doubt?.Kind);
+    }
+
     [Theory]
     [InlineData(0, "no framework subscribed in 1m")]
     [InlineData(10, null)]

@@ -221,8 +221,8 @@ internal static class JudgementText
         var remedy = doubt switch
         {
             { EndLine: { } line } => $"; \"{line}\" ends that",
-            { Kind: DoubtKind.TooSlow } =>
-                $", and {doubt.Subject} were lost; run less beside the mock",
+            { Kind: DoubtKind.TooSlow } => $", and {doubt.Subject} were lost; "
+                + "run fewer programs beside the mock, or resume that process",
             _ => "",
         };
         return ReasonOf(doubt) + remedy;

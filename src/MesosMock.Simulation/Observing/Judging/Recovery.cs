@@ -329,7 +329,11 @@ internal sealed class Recovery
         {
             IsLate = problem.Kind == ProblemKind.RecentChange
                 && _times.Counted + problem.CalmLeft > Limits.Prompt,
-            Excuse = isUsedUp ? new(DoubtKind.TimeUsedUp, SpanText.Rough(excused)) : null,
+            Excuse = isUsedUp ? ExplainUsedUpTime() : null,
         };
     }
+
+    private Doubt ExplainUsedUpTime() => _times.Lost > _times.Excused
+        ? Doubt.OfSlowComputer(_times.Lost)
+        : new(DoubtKind.TimeUsedUp, SpanText.Rough(_times.Excused + _times.Lost));
 }

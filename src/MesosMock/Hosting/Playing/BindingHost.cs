@@ -56,7 +56,7 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
         var (framework, doubt) = await AwaitFrameworkAsync(cancellationToken);
         if (doubt is not null)
         {
-            var sentence = $"no framework subscribed, and {doubt.Text}";
+            var sentence = $"no framework subscribed: {doubt.Text}";
             return new PlayOutcome($"check {id}", Verdicts.OfUnmetWait(doubt), sentence);
         }
 
