@@ -165,10 +165,13 @@ internal abstract class FlawedClient(
     protected abstract void OnDisconnected();
 
     /// <summary>Launches a task on an offer, or else declines it, with a filter of 1 s.</summary>
-    protected void Answer(WireOffer offer, TaskInfo? task)
+    protected void Answer(WireOffer offer, TaskInfo? task) =>
+        AnswerWith(offer, task is null ? [] : [task]);
+
+    protected void AnswerWith(WireOffer offer, TaskInfo[] tasks)
     {
         var filters = new Filters { RefuseSeconds = 1 };
-        if (task is null)
+        if (tasks is [])
         {
             Send(CallType.Decline, call => call with
             {
@@ -177,7 +180,7 @@ internal abstract class FlawedClient(
             return;
         }
 
-        var launch = TestFramework.LaunchOf(task);
+        var launch = TestFramework.LaunchOf(tasks);
         Send(CallType.Accept, call => call with
         {
             Accept = new() { OfferIds = [offer.Id], Operations = [launch], Filters = filters },

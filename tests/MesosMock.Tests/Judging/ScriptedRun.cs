@@ -103,6 +103,9 @@ internal sealed class ScriptedRun
                 _client?.LaunchesPod = true;
                 Launch(tasks);
                 break;
+            case ["tasks-per-offer", var count]:
+                _client?.TasksPerOffer = int.Parse(count, CultureInfo.InvariantCulture);
+                break;
             case ["stop-acknowledging"]:
                 _client?.Acknowledges = false;
                 break;
@@ -176,6 +179,8 @@ internal sealed class ScriptedRun
 
         public bool Acknowledges { get; set; } = true;
 
+        public int TasksPerOffer { get; set; } = 1;
+
         /// <summary>Whether it keeps the offers that it has no task for.</summary>
         public bool HoldsOffers { get; set; }
 
@@ -209,8 +214,9 @@ internal sealed class ScriptedRun
                     continue;
                 }
 
-                var task = tasks.Count > 0 ? tasks.Dequeue() : null;
-                Answer(offer, task is null ? null : task with { AgentId = offer.AgentId });
+                var batch = Enumerable.Range(0, Math.Min(tasks.Count, TasksPerOffer))
+                    .Select(_ => tasks.Dequeue() with { AgentId = offer.AgentId });
+                AnswerWith(offer, [.. batch]);
             }
 
             _offers.Clear();

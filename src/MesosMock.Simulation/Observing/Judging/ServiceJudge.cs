@@ -264,8 +264,10 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
         bool HasGrown(AppState app) => app.Live.Count > app.Before.Least && !open.Contains(app)
             && app.Before.Upgrade is null && app.Live.TrueForAll(IsKept);
 
+        // An untraced task that has come back may have a replacement, and be killed next.
         bool IsKept(ClusterTask task) =>
             task is { State: TaskState.Running, IsKillAsked: false, IsReplaced: false }
+            && !task.IsUntraced
             && Baseline.Account.FindCopy(task) is not { IsReturn: true, Newer: not null };
 
         AppBaseline Grow(AppState app) => AppBaseline.Of(app.Name, app.Live) with
