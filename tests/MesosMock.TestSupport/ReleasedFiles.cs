@@ -38,7 +38,8 @@ internal static class ReleasedFiles
         ("a2d0276", "ebbc70c80a8a0ec5"),
         ("752c052", "77eb925c5d85df75"),
         ("76fc905", "6417a9de4bfe9fa1"),
-        (Documented, "379c654a58f9ef20"),
+        ("3e18ca0", "1ab34b92ac4e1b53"),
+        (Documented, "436479dee0ed4896"),
     ];
 
     /// <summary>The same for all folders that have a list of checksums.</summary>
