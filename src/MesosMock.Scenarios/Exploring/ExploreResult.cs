@@ -18,22 +18,30 @@ internal sealed record ExploreResult(
     /// <summary>The faults that never had an effect.</summary>
     public IReadOnlyList<string> Unreached { get; init; } = [];
 
-    public int ExitCode
+    public RunOutcome Outcome
     {
         get
         {
             if (Facts.Seen.Info is null)
             {
-                return ExitCodes.NotReachable;
+                return RunOutcome.NoFramework;
             }
 
-            if (Findings.Any(finding => !finding.Result.IsAsked))
+            if (Findings.Count(finding => !finding.Result.IsAsked) is > 0 and var failures)
             {
-                return ExitCodes.Refused;
+                return RunOutcome.Failed($"the search has {Counts.Of(failures, "finding")}");
             }
 
-            var isUnclear = Findings.Count > 0 || Sequences == Undecided || Unconfirmed > 0;
-            return isUnclear ? ExitCodes.Broken : ExitCodes.Good;
+            if (Findings.Count + Unconfirmed is > 0 and var unclear)
+            {
+                return RunOutcome.OfUnclear("finding", unclear);
+            }
+
+            var judged = Sequences - Undecided;
+            return judged == 0
+                ? RunOutcome.Unclear(
+                    $"{RunOutcome.NothingTested}: no sequence could judge the framework")
+                : RunOutcome.Passed($"{Counts.Of(judged, "sequence")} judged, and none failed");
         }
     }
 
@@ -73,11 +81,6 @@ internal sealed record ExploreResult(
         }
 
         var notes = new List<string>();
-        if (Sequences == Undecided)
-        {
-            notes.Add("nothing was tested: no sequence could judge the framework");
-        }
-
         if (Unconfirmed > 0)
         {
             notes.Add($"{Counts.Of(Unconfirmed, "sequence")} failed once, and not again");

@@ -7,18 +7,46 @@ namespace MesosMock.Scenarios.Reports;
 /// <summary>Writes the XML that CI systems show as test results.</summary>
 internal static class JUnitFile
 {
-    public static void Write(Stream stream, string name, IEnumerable<JUnitSuite> suites)
+    /// <param name="stream">Gets the file.</param>
+    /// <param name="command">The command that has run, such as <c>grade</c>.</param>
+    /// <param name="suites">At least one.</param>
+    /// <param name="outcome">The outcome of the run.</param>
+    public static void Write(
+        Stream stream, string command, IReadOnlyList<JUnitSuite> suites, RunOutcome outcome)
     {
+        // CI systems read only the cases, and skipped ones look like a pass.
+        var hasRedCase = suites.SelectMany(suite => suite.Cases)
+            .Any(test => test.Outcome is JUnitOutcome.Failure or JUnitOutcome.Error);
+        var isShown = hasRedCase && outcome != RunOutcome.Interrupted;
+        JUnitCase[] ofRun = outcome.IsSuccess || isShown ? [] : [CaseOf(command, outcome)];
+        var last = suites[^1] with { Cases = [.. suites[^1].Cases, .. ofRun] };
+
         var encoding = new UTF8Encoding(encoderShouldEmitUTF8Identifier: false);
         var settings = new XmlWriterSettings { Indent = true, Encoding = encoding };
         using var xml = XmlWriter.Create(stream, settings);
-        Start(xml, "testsuites", ("name", name));
-        foreach (var suite in suites)
+        Start(xml, "testsuites", ("name", $"mesosmock {command}"));
+        foreach (var suite in suites.SkipLast(1).Append(last))
         {
             Write(xml, suite);
         }
 
         xml.WriteEndElement();
+    }
+
+    private static JUnitCase CaseOf(string command, RunOutcome outcome)
+    {
+        var (element, type) = outcome.ExitCode switch
+        {
+            ExitCodes.Refused => (JUnitOutcome.Failure, "fail"),
+            ExitCodes.Broken or ExitCodes.NotReachable => (JUnitOutcome.Error, "unclear"),
+            ExitCodes.Interrupted => (JUnitOutcome.Error, "interrupted"),
+            _ => (JUnitOutcome.Error, "error"),
+        };
+        return new(command, "run", TimeSpan.Zero, element)
+        {
+            Type = type,
+            Message = outcome.Reason,
+        };
     }
 
     private static void Write(XmlWriter xml, JUnitSuite suite)

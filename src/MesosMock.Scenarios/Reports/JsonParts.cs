@@ -8,15 +8,17 @@ internal static class JsonParts
 {
     private const int Format = 1;
 
-    /// <summary>Writes a whole report, which begins with its format and the program's version.
-    /// </summary>
-    public static void WriteReport(Stream stream, Action<Utf8JsonWriter> write)
+    /// <summary>Writes a whole report, which begins with its format and the program's version,
+    /// and ends with the run's outcome.</summary>
+    public static void WriteReport(Stream stream, RunOutcome outcome, Action<Utf8JsonWriter> write)
     {
         using var json = new Utf8JsonWriter(stream, new() { Indented = true });
         json.WriteStartObject();
         json.WriteNumber("format", Format);
         json.WriteString("version", ProgramVersion.Text);
         write(json);
+        json.WriteNumber("exit_code", outcome.ExitCode);
+        json.WriteString("outcome", outcome.Reason);
         json.WriteEndObject();
     }
 

@@ -9,19 +9,44 @@ internal sealed class ScenarioReports(
     IReadOnlyList<ScenarioResult> results, Func<Scenario, PrintedCommand> commandFor)
     : IReports
 {
-    private const string Title = "mesosmock scenario";
+    private const string Command = "scenario";
 
-    public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, WriteScenarios);
+    /// <summary>The mildest verdict that makes the exit code 1.</summary>
+    public Verdict FailOn { get; init; } = Verdict.Fail;
+
+    /// <summary>The scenarios before which the run has ended.</summary>
+    public IReadOnlyList<Scenario> NotRun { get; init; } = [];
+
+    /// <summary>That of the results, unless something else has ended the run.</summary>
+    public RunOutcome Outcome
+    {
+        get => field ?? ScenarioOutcome.Of(results, FailOn);
+        init;
+    }
+
+    private IEnumerable<Scenario> Scenarios => results.Select(one => one.Scenario).Concat(NotRun);
+
+    public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, Outcome, WriteScenarios);
 
     /// <summary>Each scenario file is a suite, and its assertions are the test cases.</summary>
-    public void WriteJUnit(Stream stream) =>
-        JUnitFile.Write(stream, Title, results.Select(SuiteOf));
+    public void WriteJUnit(Stream stream) => JUnitFile.Write(
+        stream, Command, [.. results.Select(SuiteOf), .. NotRun.Select(SuiteOf)], Outcome);
 
     public void WriteHtml(Stream stream) => HtmlPage.Write(
-        stream, Title, [.. results.Select(TextReport.Summarize)], [.. results.Select(SectionOf)]);
+        stream,
+        $"mesosmock {Command}",
+        [
+            Outcome.Line,
+            .. results.Select(TextReport.Summarize),
+            .. NotRun.Select(scenario => $"{scenario.Name}: not run"),
+        ],
+        [.. results.Select(SectionOf)]);
 
-    private void WriteScenarios(Utf8JsonWriter json) =>
+    private void WriteScenarios(Utf8JsonWriter json)
+    {
         json.WriteObjects("scenarios", results, result => Write(json, result));
+        json.WriteStrings("not_run", NotRun.Select(scenario => scenario.File));
+    }
 
     private void Write(Utf8JsonWriter json, ScenarioResult result)
     {
@@ -85,12 +110,22 @@ internal sealed class ScenarioReports(
         Cases: [.. CasesOf(result)],
         Output: TextReport.End(result, commandFor(result.Scenario)));
 
+    private JUnitSuite SuiteOf(Scenario scenario)
+    {
+        var name = NameOf(scenario);
+        var test = new JUnitCase($"{Command}.{name}", "run", TimeSpan.Zero, JUnitOutcome.Skipped)
+        {
+            Message = "the run ended before",
+        };
+        return new(name, TimeSpan.Zero, Properties: [], [test], Output: []);
+    }
+
     /// <summary>A scenario's name in the JUnit report. It must be unique, since GitLab keeps only
     /// one of two cases with the same names.</summary>
     private string NameOf(Scenario scenario)
     {
-        var isAmbiguous = results.Any(
-            other => other.Scenario.Name == scenario.Name && other.Scenario.File != scenario.File);
+        var isAmbiguous =
+            Scenarios.Any(other => other.Name == scenario.Name && other.File != scenario.File);
         return isAmbiguous ? $"{scenario.Name} ({scenario.File})" : scenario.Name;
     }
 
@@ -98,7 +133,7 @@ internal sealed class ScenarioReports(
     /// pass.</summary>
     private IEnumerable<JUnitCase> CasesOf(ScenarioResult result)
     {
-        var className = $"scenario.{NameOf(result.Scenario)}";
+        var className = $"{Command}.{NameOf(result.Scenario)}";
         var commands = TerminalLines.Again(TerminalLines.Indent, commandFor(result.Scenario));
         var steps = result.Steps.Where(step =>
             step.Step.Verb is Verb.Expect or Verb.Never || step.Verdict > Verdict.Pass);
@@ -106,8 +141,8 @@ internal sealed class ScenarioReports(
         {
             var outcome = step.Verdict switch
             {
+                _ when ScenarioOutcome.Fails(result, step, FailOn) => JUnitOutcome.Failure,
                 Verdict.Pass or Verdict.Weak => JUnitOutcome.Passed,
-                Verdict.Fail => JUnitOutcome.Failure,
                 Verdict.Unclear => JUnitOutcome.Error,
                 _ => JUnitOutcome.Skipped,
             };

@@ -64,12 +64,9 @@ internal static class TextReport
     /// <summary>The line with the totals, printed after several scenarios have run.</summary>
     public static IEnumerable<string> Total(IReadOnlyList<ScenarioResult> results, int files)
     {
-        string[] untested = ScenarioResult.NoneApplies(results)
-            ? ["nothing was tested: no scenario applies"]
-            : [];
         if (files == 1)
         {
-            return untested;
+            return [];
         }
 
         var counts = results
@@ -85,7 +82,7 @@ internal static class TextReport
             counts.Add($"{files - results.Count} not run");
         }
 
-        return Wrap("", $"{files} scenarios: {string.Join(", ", counts)}{note}").Concat(untested);
+        return Wrap("", $"{files} scenarios: {string.Join(", ", counts)}{note}");
     }
 
     /// <summary>Why a step did not pass, with its evidence.</summary>
@@ -132,7 +129,8 @@ internal static class TextReport
             text += $"; {weak.Reason ?? string.Join(": ", [weak.Text, .. weak.Details.Take(1)])}";
         }
         else if (result.Verdict == Verdict.Pass
-            && framework is { Replicas: int replicas and > 0, HasStatedHealth: false })
+            && framework is { Replicas: int replicas and > 0, HasStatedHealth: false }
+            && framework.Problem is null or { Kind: ProblemKind.RecentChange })
         {
             var tasks = Counts.Of(replicas, "task");
 

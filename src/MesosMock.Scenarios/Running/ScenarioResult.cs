@@ -7,7 +7,8 @@ namespace MesosMock.Scenarios.Running;
 
 /// <summary>The result of a scenario, with all the data for reports.</summary>
 /// <param name="Scenario">The scenario.</param>
-/// <param name="Steps">The scenario's steps in file order, each with its worst round.</param>
+/// <param name="Steps">The scenario's steps in file order, each with its worst round, and then
+/// those of <see cref="ScenarioEnd"/>.</param>
 internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResult> Steps)
 {
     /// <summary>Why the scenario ended although no step ended it, such as a timeout; otherwise
@@ -144,32 +145,6 @@ internal sealed record ScenarioResult(Scenario Scenario, IReadOnlyList<StepResul
             Details = [match.Difference + match.Advice, .. step.Details],
         };
     }
-
-    /// <summary>The exit code of the program after these scenarios.</summary>
-    public static int ExitCodeOf(
-        IReadOnlyList<ScenarioResult> results, Verdict failOn = Verdict.Fail)
-    {
-        if (results.Any(result => result.IsInternalError))
-        {
-            return ExitCodes.Internal;
-        }
-
-        if (results.Any(result => result.HasFailure || result.Verdict == failOn))
-        {
-            return ExitCodes.Refused;
-        }
-
-        if (results.Any(result => result.HasNoFramework))
-        {
-            return ExitCodes.NotReachable;
-        }
-
-        var isUnclear = results.Any(result => result.Verdict == Verdict.Unclear);
-        return isUnclear || NoneApplies(results) ? ExitCodes.Broken : ExitCodes.Good;
-    }
-
-    public static bool NoneApplies(IReadOnlyList<ScenarioResult> results) =>
-        results.All(result => result.Verdict == Verdict.NotApplicable);
 
     /// <summary>A verdict for people. Format 1 of the JSON report has only one word for both kinds
     /// of an unclear verdict.</summary>

@@ -71,8 +71,8 @@ internal sealed class ConsoleOption(string noun)
         Verdict.Skipped => ExitCodes.Interrupted,
         Verdict.Fail => ExitCodes.Refused,
         Verdict.Unclear when test.Played is { HasNoFramework: true } => ExitCodes.NotReachable,
-        Verdict.Unclear => ExitCodes.Broken,
-        _ => ExitCodes.Good,
+        Verdict.Pass or Verdict.Weak => ExitCodes.Good,
+        _ => ExitCodes.Broken,
     };
 
     private static async Task<PlayOutcome> ServeAsync(

@@ -59,15 +59,21 @@ internal sealed class ExploreCommand(CommandContext context, string[]? framework
             return ExitCodes.Usage;
         }
 
+        var outcome = await SearchAsync(line, plan, limit ?? SearchTimeDefault, cancellationToken);
+        return FrameworkCommand.End(context, outcome);
+    }
+
+    private async Task<RunOutcome> SearchAsync(
+        ParseResult line, GradePlan plan, TimeSpan limit, CancellationToken cancellationToken)
+    {
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         var files = new FindingFolder(_options.OutputOf(line), context.Error);
         Print(context.Output, files.DescribeOlderFiles());
-        var result =
-            await ExploreAsync(line, plan, limit ?? SearchTimeDefault, files, cancellationToken);
+        var result = await ExploreAsync(line, plan, limit, files, cancellationToken);
         var summary = result.Summarize(
             finding => RerunCommandOf(line, files.Write(finding.Number, finding.Text)));
         Print(context.Output, summary);
-        return cancellationToken.IsCancellationRequested ? ExitCodes.Interrupted : result.ExitCode;
+        return cancellationToken.IsCancellationRequested ? RunOutcome.Interrupted : result.Outcome;
     }
 
     private async Task<ExploreResult> ExploreAsync(

@@ -81,14 +81,27 @@ internal static class FrameworkCommand
         {
             return await run(line, stop.Token);
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        catch (Exception error) when (FindEarlyEnd(error, stop.Token) is { } outcome)
         {
-            return ExitCodes.Interrupted;
+            return End(context, outcome);
         }
-        catch (IOException error)
-        {
-            await context.Error.WriteLineAsync(SafeText.Of(error.Message));
-            return ExitCodes.Usage;
-        }
+    }
+
+    /// <summary>The outcome of a run that an exception has ended.</summary>
+    /// <returns>Null if the exception is an internal error.</returns>
+    public static RunOutcome? FindEarlyEnd(Exception error, CancellationToken stop) => error switch
+    {
+        OperationCanceledException when stop.IsCancellationRequested => RunOutcome.Interrupted,
+        IOException => new(ExitCodes.Usage, error.Message),
+        _ => null,
+    };
+
+    /// <summary>Prints the last line.</summary>
+    /// <returns>The exit code.</returns>
+    public static int End(CommandContext context, RunOutcome outcome)
+    {
+        var isMistake = outcome.ExitCode == ExitCodes.Usage;
+        (isMistake ? context.Error : context.Output).WriteLine(outcome.Line);
+        return outcome.ExitCode;
     }
 }

@@ -159,20 +159,18 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             grade = grade with { Baseline = plan.Known.After(grade) };
         }
 
-        var reports = new GradeReports(grade);
+        var isBaselineWritten = WriteBaseline(line, grade);
+        var outcome = isBaselineWritten ? grade.Outcome : grade.Outcome.WithUnwrittenFile();
+        outcome = _reports.Write(line, outcome, ReportsOf, context.Error);
         if (isGitHub)
         {
-            Print(context.Output, reports.Annotations());
+            Print(context.Output, ReportsOf(outcome).Annotations());
         }
 
-        var areReportsWritten = _reports.Write(line, reports, context.Error);
-        var isBaselineWritten = WriteBaseline(line, grade);
-        if (grade.ExitCode != ExitCodes.Good)
-        {
-            return grade.ExitCode;
-        }
+        context.Output.WriteLine();
+        return FrameworkCommand.End(context, outcome);
 
-        return areReportsWritten && isBaselineWritten ? ExitCodes.Good : ExitCodes.Usage;
+        GradeReports ReportsOf(RunOutcome shown) => new(grade) { Outcome = shown };
     }
 
     private async Task<GradeResult> GradeAsync(
@@ -201,9 +199,25 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
         var grader = new Grader(plan, launcher.StartAsync, progress, cancellationToken)
         {
-            OnFinding = soFar => _reports.WriteInterim(line, new GradeReports(Complete(soFar))),
+            OnFinding = soFar => WriteInterim(soFar, RunOutcome.Interrupted),
         };
-        return Complete(await grader.RunAsync());
+
+        // A run that is killed must not leave the passing reports of an earlier one.
+        var nothing = new GradeResult(plan, FrameworkFacts.Unknown, Checks: []);
+        WriteInterim(nothing, RunOutcome.Interrupted);
+        try
+        {
+            return Complete(await grader.RunAsync());
+        }
+        catch (Exception error)
+            when (FrameworkCommand.FindEarlyEnd(error, cancellationToken) is { } outcome)
+        {
+            WriteInterim(nothing, outcome);
+            throw;
+        }
+
+        void WriteInterim(GradeResult soFar, RunOutcome outcome) =>
+            _reports.WriteInterim(line, new GradeReports(Complete(soFar)) { Outcome = outcome });
 
         void OnStartTrouble(StartTrouble trouble, string logFile)
         {

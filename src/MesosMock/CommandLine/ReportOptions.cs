@@ -38,40 +38,65 @@ internal sealed class ReportOptions
         return OutputPath.FindProblems(outputs.Concat(others));
     }
 
-    /// <returns>Whether all requested reports were written.</returns>
-    public bool Write(ParseResult line, IReports reports, TextWriter errors)
+    /// <summary>Writes the reports of a run that has ended.</summary>
+    /// <param name="line">The command line.</param>
+    /// <param name="outcome">The run's outcome.</param>
+    /// <param name="reportsOf">The reports with an outcome.</param>
+    /// <param name="errors">Gets a line for each report that cannot be written.</param>
+    /// <returns>The outcome, which is no success without such a report.</returns>
+    public RunOutcome Write(
+        ParseResult line,
+        RunOutcome outcome,
+        Func<RunOutcome, IReports> reportsOf,
+        TextWriter errors)
     {
-        var areWritten = true;
-        foreach (var (option, kind, write) in _reports)
+        // Pipes come last, since only files can be written again with another outcome.
+        var reports = reportsOf(outcome);
+        var given = FindGiven(line).OrderBy(one => StreamPaths.IsStream(one.Path));
+        foreach (var (report, path) in given)
         {
-            var path = line.GetValue(option);
-            if (path is not null
-                && UserFile.WriteReport(path, kind, file => write(reports, file)) is { } problem)
+            if (report.WriteTo(path, reports) is not { } problem)
             {
-                errors.WriteLine(SafeText.Of(problem));
-                areWritten = false;
+                continue;
+            }
+
+            errors.WriteLine(SafeText.Of(problem));
+            if (outcome.IsSuccess)
+            {
+                outcome = outcome.WithUnwrittenFile();
+                reports = reportsOf(outcome);
+                WriteInterim(line, reports);
             }
         }
 
-        return areWritten;
+        return outcome;
     }
 
     /// <summary>Writes the results so far to the report files. A pipe or device gets only the final
     /// report, and only the final write reports errors.</summary>
     public void WriteInterim(ParseResult line, IReports reports)
     {
-        foreach (var (option, kind, write) in _reports)
+        var files = FindGiven(line).Where(one => !StreamPaths.IsStream(one.Path));
+        foreach (var (report, path) in files)
         {
-            if (line.GetValue(option) is { } path && !StreamPaths.IsStream(path))
-            {
-                UserFile.WriteReport(path, kind, file => write(reports, file));
-            }
+            report.WriteTo(path, reports);
         }
     }
+
+    private IEnumerable<(Report Report, string Path)> FindGiven(ParseResult line) =>
+        from report in _reports
+        let path = line.GetValue(report.Option)
+        where path is not null
+        select (report, path);
 
     private static Option<string?> FileOption(string name, string description) =>
         TextOptions.Create(name, "FILE", description);
 
     private sealed record Report(
-        Option<string?> Option, OutputKind Kind, Action<IReports, Stream> Write);
+        Option<string?> Option, OutputKind Kind, Action<IReports, Stream> Write)
+    {
+        /// <returns>Why the file could not be written; null if it was.</returns>
+        public string? WriteTo(string path, IReports reports) =>
+            UserFile.WriteReport(path, Kind, file => Write(reports, file));
+    }
 }

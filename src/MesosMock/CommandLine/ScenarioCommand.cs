@@ -106,6 +106,16 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             return await PlayInConsoleAsync(line, scenarios[0], given, cancellationToken);
         }
 
+        var outcome = await PlayAllAsync(line, scenarios, failOn, cancellationToken);
+        return FrameworkCommand.End(context, outcome);
+    }
+
+    private async Task<RunOutcome> PlayAllAsync(
+        ParseResult line,
+        List<Scenario> scenarios,
+        Verdict failOn,
+        CancellationToken cancellationToken)
+    {
         using var commands = WorkflowCommands.Stop(context.Output, WorkflowCommands.IsGitHub);
         using var folder = new PrivateFolder();
         var run = _frameworkOptions.Read(line, framework, folder);
@@ -117,34 +127,38 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             WorkAdvice = RunPlan.WorkAdviceForFile,
         };
         var results = new List<ScenarioResult>();
-        foreach (var scenario in scenarios)
+        RunOutcome? earlyEnd = null;
+        try
         {
-            Print(context.Output, TextReport.Begin(scenario));
-            var result = await PlayAsync(line, scenario, plan, cancellationToken);
-            results.Add(result);
-            var again = result.Verdict == Verdict.Pass ? null : RerunCommandOf(line, scenario);
-            Print(context.Output, TextReport.End(result, again));
-            if (cancellationToken.IsCancellationRequested)
+            foreach (var scenario in scenarios)
             {
-                break;
+                // A run that is killed must not leave the passing reports of an earlier one.
+                _reports.WriteInterim(line, ReportsOf(RunOutcome.Interrupted));
+                Print(context.Output, TextReport.Begin(scenario));
+                var result = await PlayAsync(line, scenario, plan, cancellationToken);
+                results.Add(result);
+                var again = result.Verdict == Verdict.Pass ? null : RerunCommandOf(line, scenario);
+                Print(context.Output, TextReport.End(result, again));
+                cancellationToken.ThrowIfCancellationRequested();
             }
+        }
+        catch (Exception error)
+            when (FrameworkCommand.FindEarlyEnd(error, cancellationToken) is { } end)
+        {
+            earlyEnd = end;
         }
 
         Print(context.Output, TextReport.Total(results, scenarios.Count));
-        var reports = new ScenarioReports(results, scenario => RerunCommandOf(line, scenario));
-        var areWritten = _reports.Write(line, reports, context.Error);
-        var code = ScenarioResult.ExitCodeOf(results, failOn);
-        if (cancellationToken.IsCancellationRequested)
-        {
-            return ExitCodes.Interrupted;
-        }
+        var outcome = earlyEnd ?? ScenarioOutcome.Of(results, failOn);
+        return _reports.Write(line, outcome, ReportsOf, context.Error);
 
-        if (code != ExitCodes.Good)
-        {
-            return code;
-        }
-
-        return areWritten ? ExitCodes.Good : ExitCodes.Usage;
+        ScenarioReports ReportsOf(RunOutcome shown) =>
+            new(results, scenario => RerunCommandOf(line, scenario))
+            {
+                Outcome = shown,
+                FailOn = failOn,
+                NotRun = scenarios[results.Count..],
+            };
     }
 
     private IEnumerable<string> WarningsOf(ParseResult line, Scenario scenario) =>

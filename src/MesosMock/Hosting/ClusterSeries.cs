@@ -30,6 +30,8 @@ internal sealed class ClusterSeries(
     /// replay takes the place of its cluster's findings, since it tests newer code.</summary>
     public LintView Findings => RunResults.Join(_findingsBeforeResets, Current.Server.Findings);
 
+    public RunExit Exit { get; } = new(settings, hasConsole: console is not null);
+
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
 
@@ -67,7 +69,8 @@ internal sealed class ClusterSeries(
     private async Task FollowResultsAsync(Task end)
     {
         // A thread that reads an idle cluster may have to run it, so that is left to the pool.
-        var following = Task.Run(() => keeper.FollowAsync(Current.Results, end));
+        var source = Current.ResultsOf(Exit.IsTest);
+        var following = Task.Run(() => keeper.FollowAsync(source, end));
         await end;
         Current.Server.EndJumps();
         try

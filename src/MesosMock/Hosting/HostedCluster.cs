@@ -59,8 +59,10 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     public Task<PlayedScenario?>? FreshClusterAsked => _request?.Asked;
 
     /// <summary>The cluster's stories, verdicts and findings.</summary>
-    public ResultSource Results => new(
-        async () => await Server.ReadAsync(ReadResults),
+    /// <param name="isTest">Whether the frameworks' health counts, which takes time to read.
+    /// </param>
+    public ResultSource ResultsOf(bool isTest) => new(
+        async () => await Server.ReadAsync(cluster => ReadResults(cluster, isTest)),
         async () => await Server.TakeConsoleViewAsync());
 
     /// <param name="command">The words after <c>--</c>; null for none.</param>
@@ -228,13 +230,17 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         await _mock.DisposeAsync();
     }
 
-    private ClusterResults ReadResults(Cluster cluster)
+    private ClusterResults ReadResults(Cluster cluster, bool isTest)
     {
         var observers = cluster.Simulator.Observers;
+
+        // This polls the judges, so it comes before the stories.
+        var health = isTest ? observers.ObserveHealth() : [];
         var lint = observers.Linter?.View ?? LintView.Off;
         return new(cluster.Simulator.Started, observers.Stories.Views, Checks.Runs, lint)
         {
             Now = cluster.Now,
+            Health = health,
             Jobs = observers.ObserveJobs(),
             HasCrashed = observers.Scheduler.View?.ExitCode is { } code and not 0
                 && !observers.Scheduler.MayExit(code)

@@ -70,14 +70,15 @@ internal static class RunCommand
         {
             // The error is about the log file, the record file, the theme file, or the command of
             // --reset.
-            WriteResultsSoFar();
-            output.WriteLine(error.Message);
-            return ExitCodes.Usage;
+            var outcome = new RunOutcome(ExitCodes.Usage, error.Message);
+            var hasRun = keeper.Results.Clusters > 0;
+            output.WriteLine(hasRun ? EndEarly(keeper, outcome) : error.Message);
+            return outcome.ExitCode;
         }
         catch (OperationCanceledException)
         {
             // A signal has interrupted the command given with --reset.
-            WriteResultsSoFar();
+            output.WriteLine(EndEarly(keeper, RunOutcome.Interrupted));
             return ExitCodes.Interrupted;
         }
         catch (CryptographicException error)
@@ -85,15 +86,11 @@ internal static class RunCommand
             output.WriteLine($"this system cannot make the keys for TLS: {error.Message}");
             return ExitCodes.Usage;
         }
-
-        void WriteResultsSoFar()
-        {
-            if (keeper.Results.Clusters > 0)
-            {
-                keeper.Finish(listed: []).ForEach(output.WriteLine);
-            }
-        }
     }
+
+    /// <returns>The last lines: the results so far, and the outcome.</returns>
+    private static string EndEarly(ResultKeeper keeper, RunOutcome outcome) =>
+        string.Join(Environment.NewLine, [.. keeper.Finish(listed: [], outcome), outcome.Line]);
 
     private static string Advise(SocketException error) => error.SocketErrorCode switch
     {
@@ -163,8 +160,8 @@ internal static class RunCommand
         Task?[] ends = [stopped, quit, ownerEnd, asked.Task];
         if (await clusters.ServeAsync(Task.WhenAny(ends.OfType<Task>()), stop.Token) is { } fault)
         {
-            string[] lines = [.. keeper.Finish(listed: []), DescribeInternalError(fault)];
-            return (ExitCodes.Internal, string.Join(Environment.NewLine, lines));
+            var outcome = new RunOutcome(ExitCodes.Internal, DescribeInternalError(fault));
+            return (outcome.ExitCode, EndEarly(keeper, outcome));
         }
 
         await clusters.DisposeAsync();
@@ -172,7 +169,7 @@ internal static class RunCommand
         // A warm-up that has failed costs only time, and must not cost the run its results.
         await warmUp.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var uptime = time.GetElapsedTime(start);
-        return Conclude(clusters, keeper, uptime, settings, hasConsole);
+        return Conclude(clusters, keeper, uptime);
 
         void GoOnHeadless(Exception error)
         {
@@ -244,18 +241,15 @@ internal static class RunCommand
         $"stopped by an internal error: {error.GetType().Name}: "
         + error.Message.ReplaceLineEndings(" ");
 
-    /// <returns>The exit code, and the last lines: the results, failing findings, then the summary.
-    /// </returns>
+    /// <returns>The exit code, and the last lines: the results, failing findings, the summary, and
+    /// the outcome.</returns>
     private static (int ExitCode, string LastLines) Conclude(
-        ClusterSeries clusters,
-        ResultKeeper keeper,
-        TimeSpan uptime,
-        Settings settings,
-        bool hasConsole)
+        ClusterSeries clusters, ResultKeeper keeper, TimeSpan uptime)
     {
-        var findings = clusters.Findings;
-        List<Finding> failures = settings.FailOn is { } least ? [.. findings.From(least)] : [];
-        var lines = keeper.Finish(listed: failures);
+        // The page is written once more now, and only a written page shows its outcome.
+        var failures = clusters.Exit.FindFailing(clusters.Findings);
+        var lacksOtherFile = keeper.Failures.All.Any(failure => failure.File != RunFile.Report);
+        var lines = keeper.Finish(listed: failures, Decide(lacksOtherFile));
         foreach (var finding in failures)
         {
             var severity = Severities.NameOf(finding.Severity);
@@ -269,21 +263,17 @@ internal static class RunCommand
             summary += $"; lint: {lint.Summarize()}";
         }
 
-        var hasBrokenFile = keeper.Failures.All is not [];
-        if (hasBrokenFile)
+        lines.Add(summary);
+        var outcome = Decide(hasBrokenFile: keeper.Failures.All is not []);
+        if (outcome is not null)
         {
-            summary += "; a file is incomplete";
+            lines.Add(outcome.Line);
         }
 
-        var hasOtherFailure = hasBrokenFile || failures is not [];
-        var (exitCode, reason) = new RunExit(settings, hasConsole)
-            .Decide(keeper.Results, clusters.Summary, hasOtherFailure);
-        if (reason is not null)
-        {
-            lines.Add(reason);
-        }
+        return (outcome?.ExitCode ?? ExitCodes.Good, string.Join(Environment.NewLine, lines));
 
-        return (exitCode, string.Join(Environment.NewLine, [.. lines, summary]));
+        RunOutcome? Decide(bool hasBrokenFile) => clusters.Exit.Decide(
+            keeper.Results, clusters.Summary, clusters.Findings, hasBrokenFile);
     }
 
     /// <returns>Null without an id, or if there is no such process.</returns>

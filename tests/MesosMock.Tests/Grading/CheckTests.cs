@@ -119,7 +119,7 @@ public sealed class CheckTests
     {
         var grade = await RunAsync(new() { IsPartitionAware = isPartitionAware }, Full(seed));
 
-        Assert.Equal(("", 0), (Problems(grade), grade.ExitCode));
+        Assert.Equal(("", 0), (Problems(grade), grade.Outcome.ExitCode));
         Assert.Equal(
             [
                 "offer-held", "crash-suppress", "crash-teardown", "operation-failed",

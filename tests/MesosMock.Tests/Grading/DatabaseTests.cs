@@ -57,7 +57,7 @@ public sealed class DatabaseTests
 
         var summary = string.Join(' ', GradeText.Summary(blamed).Select(line => line.Trim()));
         Assert.Contains(Declaration, summary);
-        Assert.Equal((1, ""), (blamed.ExitCode, SimulatedGrade.NotPassed(declared)));
+        Assert.Equal((1, ""), (blamed.Outcome.ExitCode, SimulatedGrade.NotPassed(declared)));
     }
 
     private static Task<GradeResult> RunAsync(Bug bug, params string[] checks) =>

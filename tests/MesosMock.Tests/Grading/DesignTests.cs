@@ -60,7 +60,7 @@ public sealed class DesignTests
         // Whether a database waits for an operator once its data is gone is a question of design.
         var open = grade.Checks.Where(check => !(check.IsAsked && check.Check.LosesVolumes
             && name == "database"));
-        Assert.True((grade with { Checks = [.. open] }).ExitCode == 0, Problems(grade));
+        Assert.True((grade with { Checks = [.. open] }).Outcome.ExitCode == 0, Problems(grade));
         Golden.Verify(
             $"Designs/{name.Replace(' ', '-')}.txt",
             $"{grade.Facts.Kind}: {grade.Count(Verdict.Pass)} pass\n"
@@ -75,7 +75,7 @@ public sealed class DesignTests
     {
         var grade = await RunAsync(Designs[name], Full());
 
-        Assert.True(grade.ExitCode == 4, Problems(grade));
+        Assert.True(grade.Outcome.ExitCode == 4, Problems(grade));
         Assert.All(
             grade.Checks.Where(check => check.Verdict == Verdict.Unclear),
             check => Assert.True(check.Judgement.Question is not null, check.Sentence));

@@ -17,7 +17,7 @@ public sealed class ExploreTests
 
         // Explore may never trigger offer.timeout, since the framework holds no offers.
         Assert.Empty(result.Unreached.Except(["offer.timeout"]));
-        Assert.Equal(0, result.ExitCode);
+        Assert.Equal(0, result.Outcome.ExitCode);
     }
 
     [Fact]
@@ -33,7 +33,9 @@ public sealed class ExploreTests
         Assert.Equal((0, finding.Text), (saved[0].Runs, saved[^1].Text));
         Assert.DoesNotContain(finding.Sequence.Parts[^1].Fault.Name, result.Unreached);
         Assert.Contains("crash-", $"{finding.Sequence}");
-        Assert.Equal((2, 3, 1), (finding.Sequence.Parts.Count, finding.Failures, result.ExitCode));
+        Assert.Equal(
+            (2, 3, 1),
+            (finding.Sequence.Parts.Count, finding.Failures, result.Outcome.ExitCode));
         Assert.True(finding.Sequences > 1);
         Assert.Equal(4, finding.File.Split("\n  { ").Length - 1);
         Assert.Equal(Verdict.Fail, await PlayAsync(finding, traits));
@@ -121,7 +123,7 @@ public sealed class ExploreTests
     {
         var result = await ExploreAsync(new(Purpose: Purpose.Batch), minutes: 2, Plan);
 
-        Assert.Equal((0, 0), (result.Findings.Count, result.ExitCode));
+        Assert.Equal((0, 0), (result.Findings.Count, result.Outcome.ExitCode));
         Assert.DoesNotContain("crash-accept", result.Unreached);
     }
 

@@ -183,7 +183,7 @@ public sealed class GradeReportTests
 
         var grade = await Mixed.Value with { Baseline = Read(known) };
 
-        Assert.Equal(exitCode, grade.ExitCode);
+        Assert.Equal(exitCode, grade.Outcome.ExitCode);
     }
 
     [Fact]

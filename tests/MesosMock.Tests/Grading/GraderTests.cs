@@ -78,7 +78,9 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("baseline", "task-lost"));
 
-        Assert.Equal(("baseline wrong, task-lost unclear", 1), (Problems(grade), grade.ExitCode));
+        Assert.Equal(
+            ("baseline wrong, task-lost unclear", 1),
+            (Problems(grade), grade.Outcome.ExitCode));
         Assert.Contains("(ACK-MISSING)", grade.Checks[0].Sentence);
     }
 
@@ -87,7 +89,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("task-lost"));
 
-        Assert.Equal(4, grade.ExitCode);
+        Assert.Equal(4, grade.Outcome.ExitCode);
         Assert.Contains(GradeText.Summary(grade), line => line.Contains("ACK-MISSING"));
     }
 
@@ -98,7 +100,9 @@ public sealed class GraderTests
         var grade = await RunAsync(new(Bug.ReusesTaskIds), Only("baseline", "task-lost"));
 
         Assert.Equal("baseline noisy", NotPassed(grade));
-        Assert.Equal((0, 1), (grade.ExitCode, (grade with { FailOn = Verdict.Weak }).ExitCode));
+        Assert.Equal(
+            (0, 1),
+            (grade.Outcome.ExitCode, (grade with { FailOn = Verdict.Weak }).Outcome.ExitCode));
     }
 
     [Fact]
@@ -148,7 +152,7 @@ public sealed class GraderTests
         var grade = await RunAsync(
             new() { ResetFailsAt = "task-lost" }, Only("task-failed", "task-lost"));
 
-        Assert.Equal(("task-lost unclear", 4), (Problems(grade), grade.ExitCode));
+        Assert.Equal(("task-lost unclear", 4), (Problems(grade), grade.Outcome.ExitCode));
         Assert.Contains("--reset", grade.Checks[1].Sentence);
     }
 
@@ -249,7 +253,7 @@ public sealed class GraderTests
     {
         var grade = await RunAsync(new(), Only("baseline") with { Framework = "other" });
 
-        Assert.Equal(3, grade.ExitCode);
+        Assert.Equal(3, grade.Outcome.ExitCode);
         Assert.Contains("only flawed has", GradeText.DescribeFramework(grade.Facts));
     }
 

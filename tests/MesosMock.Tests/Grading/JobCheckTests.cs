@@ -41,7 +41,7 @@ public sealed class JobCheckTests
         Assert.Equal(word, flawed.Checks.Single().Word);
         Assert.Matches(pattern, flawed.Checks.Single().Sentence);
         Assert.Equal(
-            word switch { "pass" or "weak" => 0, "unclear" => 4, _ => 1 }, flawed.ExitCode);
+            word switch { "pass" or "weak" => 0, "unclear" => 4, _ => 1 }, flawed.Outcome.ExitCode);
         Assert.Equal("", SimulatedGrade.NotPassed(correct));
         Assert.DoesNotMatch(pattern, correct.Checks.Single().Sentence);
     }
@@ -56,7 +56,7 @@ public sealed class JobCheckTests
         var periodic = await GradeAsync(statement, "task-failed", "cron");
 
         Assert.Contains("no further job", stopped.Facts.AbortReason);
-        Assert.NotEqual(0, stopped.ExitCode);
+        Assert.NotEqual(0, stopped.Outcome.ExitCode);
         Assert.Null(periodic.Facts.AbortReason);
     }
 

@@ -48,7 +48,8 @@ public sealed class JobsReportTests
     {
         var alike = Jobs with { AreAlike = true, Listed = [] };
 
-        var report = Write(stream => JsonParts.WriteReport(stream, json => json.Write(alike)));
+        var report = Write(stream =>
+            JsonParts.WriteReport(stream, RunOutcome.Interrupted, json => json.Write(alike)));
 
         Assert.Equal(
             "jobs cannot be told apart; tasks: 42 finished, 33 failed; "

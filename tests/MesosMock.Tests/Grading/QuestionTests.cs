@@ -44,7 +44,9 @@ public sealed class QuestionTests
         var yes = await RunAsync(question.Yes.Line);
         var no = await RunAsync(question.No.Line);
 
-        Assert.Equal((4, 0, 1), (asked.ExitCode, yes.ExitCode, no.ExitCode));
+        Assert.Equal(
+            (4, 0, 1),
+            (asked.Outcome.ExitCode, yes.Outcome.ExitCode, no.Outcome.ExitCode));
         Assert.Equal("", SimulatedGrade.NotPassed(yes));
 
         Task<GradeResult> RunAsync(string answer) => SimulatedGrade.RunAsync(
@@ -71,7 +73,9 @@ public sealed class QuestionTests
         var stored = grade with { Baseline = Baseline.Load(file.Path, problems: []) };
         var written = grade with { Baseline = Baseline.None.After(grade) };
 
-        Assert.Equal((4, 0, 0), (grade.ExitCode, stored.ExitCode, written.ExitCode));
+        Assert.Equal(
+            (4, 0, 0),
+            (grade.Outcome.ExitCode, stored.Outcome.ExitCode, written.Outcome.ExitCode));
     }
 
     [Fact]
@@ -100,7 +104,7 @@ public sealed class QuestionTests
     {
         var result = await PlayAsync(Failure + later);
 
-        Assert.Equal((word, exitCode), (result.Word, ScenarioResult.ExitCodeOf([result])));
+        Assert.Equal((word, exitCode), (result.Word, ScenarioOutcome.Of([result]).ExitCode));
     }
 
     [Fact]

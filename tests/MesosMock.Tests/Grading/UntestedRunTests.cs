@@ -15,8 +15,8 @@ public sealed class UntestedRunTests
         var grade = await RunAsync(Idle, Quick());
 
         var reports = new GradeReports(grade);
-        Assert.Equal(("", 4), (Problems(grade), grade.ExitCode));
-        Assert.Matches(@"--kind\s+idle", string.Join(' ', GradeText.Summary(grade)));
+        Assert.Equal(("", 4), (Problems(grade), grade.Outcome.ExitCode));
+        Assert.Contains("--kind idle", grade.Outcome.Line);
         Assert.Contains("--kind idle", Assert.Single(reports.Annotations()));
         Assert.Matches("<error message=\"its work was not tested", TextOf(reports.WriteJUnit));
         Assert.Contains("\"trouble\": \"its work was not tested", TextOf(reports.WriteJson));
@@ -31,7 +31,7 @@ public sealed class UntestedRunTests
         var grade = await RunAsync(
             Idle, plan.Stating(plan.Design with { Kind = FrameworkKind.Idle }));
 
-        Assert.Equal((0, null), (grade.ExitCode, grade.WhyUntested));
+        Assert.Equal((0, null), (grade.Outcome.ExitCode, grade.WhyUntested));
     }
 
     [Theory]
@@ -44,7 +44,7 @@ public sealed class UntestedRunTests
     {
         var grade = await RunAsync(new(), Only(ids.Split(' ')));
 
-        Assert.Equal(("", exitCode), (Problems(grade), grade.ExitCode));
+        Assert.Equal(("", exitCode), (Problems(grade), grade.Outcome.ExitCode));
     }
 
     [Fact]
@@ -53,7 +53,7 @@ public sealed class UntestedRunTests
         var grade = await RunAsync(new(Bug.NeverAcknowledges), Only("task-lost"));
         Dictionary<string, KnownFailure> known = new() { ["task-lost"] = new("unclear", "") };
 
-        Assert.Equal(4, (grade with { Baseline = new(known) }).ExitCode);
+        Assert.Equal(4, (grade with { Baseline = new(known) }).Outcome.ExitCode);
     }
 
     [Theory]
@@ -65,9 +65,8 @@ public sealed class UntestedRunTests
 
         var result = new ExploreResult(facts, Sequences: 5, Findings: []) { Undecided = undecided };
 
-        var summary = string.Join(' ', result.Summarize(_ => null));
-        Assert.Equal(exitCode, result.ExitCode);
-        Assert.Equal(exitCode == 4, summary.Contains("nothing was tested"));
+        Assert.Equal(exitCode, result.Outcome.ExitCode);
+        Assert.Equal(exitCode == 4, result.Outcome.Line.Contains("nothing was tested"));
     }
 
     private static string TextOf(Action<Stream> write)

@@ -238,8 +238,8 @@ public sealed class ExpectationTests
         ScenarioResult[] mended = [await HandRun.PlayAsync(text, Bug.None)];
 
         Assert.Contains("--fail-on warning", text);
-        Assert.Equal(0, ScenarioResult.ExitCodeOf(unchanged));
-        Assert.Equal(1, ScenarioResult.ExitCodeOf(unchanged, Verdict.Weak));
-        Assert.Equal(0, ScenarioResult.ExitCodeOf(mended, Verdict.Weak));
+        Assert.Equal(0, ScenarioOutcome.Of(unchanged).ExitCode);
+        Assert.Equal(1, ScenarioOutcome.Of(unchanged, Verdict.Weak).ExitCode);
+        Assert.Equal(0, ScenarioOutcome.Of(mended, Verdict.Weak).ExitCode);
     }
 }

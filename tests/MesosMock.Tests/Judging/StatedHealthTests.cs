@@ -273,7 +273,7 @@ public sealed class StatedHealthTests
 
         var grade = await SimulatedGrade.RunAsync(queue, SimulatedGrade.Quick());
 
-        Assert.Equal(4, grade.ExitCode);
+        Assert.Equal(4, grade.Outcome.ExitCode);
         Assert.Equal("2 passed, 8 not fully verified", GradeText.Tally(grade).First().Parts);
     }
 

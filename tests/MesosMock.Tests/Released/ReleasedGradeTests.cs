@@ -73,7 +73,9 @@ public sealed class ReleasedGradeTests
         var baseline = Baseline.Load(ReleasedFiles.PathOf(release, "baseline.toml"), problems);
 
         Assert.Empty(problems);
-        Assert.Equal((1, 0), (grade.ExitCode, (grade with { Baseline = baseline }).ExitCode));
+        Assert.Equal(
+            (1, 0),
+            (grade.Outcome.ExitCode, (grade with { Baseline = baseline }).Outcome.ExitCode));
         Assert.Equal(Because, baseline.Entries["scheduler-restart"].Because);
     }
 

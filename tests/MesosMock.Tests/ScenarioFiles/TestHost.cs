@@ -88,6 +88,6 @@ internal sealed class TestHost : IScenarioHost
     {
         Pass(1000);
         return string.Join(' ', Result!.Steps.Select(step => ScenarioResult.WordOf(step.Verdict)))
-            + $": {ScenarioResult.ExitCodeOf([Result])}";
+            + $": {ScenarioOutcome.Of([Result]).ExitCode}";
     }
 }

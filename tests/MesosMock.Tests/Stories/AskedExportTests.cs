@@ -99,5 +99,5 @@ public sealed class AskedExportTests
     private static string With(AppStatement answer, string text) =>
         text.Replace("[framework]\n", $"[framework]\n{answer.Line}\n");
 
-    private static int ExitCodeOf(ScenarioResult result) => ScenarioResult.ExitCodeOf([result]);
+    private static int ExitCodeOf(ScenarioResult result) => ScenarioOutcome.Of([result]).ExitCode;
 }

@@ -52,7 +52,7 @@ public sealed class AttemptTests
     {
         var result = await PlayAsync($"{Pair}attempts = 2", PlacingFlaw.None, 1, 1, 2);
 
-        Assert.Equal(ExitCodes.Broken, ScenarioResult.ExitCodeOf([result]));
+        Assert.Equal(ExitCodes.Broken, ScenarioOutcome.Of([result]).ExitCode);
         Assert.EndsWith($"none of 2 attempts counted: {NoTwoTasks}", TextReport.Summarize(result));
     }
 

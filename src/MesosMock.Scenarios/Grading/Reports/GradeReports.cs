@@ -5,10 +5,14 @@ namespace MesosMock.Scenarios.Grading;
 /// <summary>Writes the results of <c>grade</c> as report files and for GitHub.</summary>
 internal sealed class GradeReports(GradeResult grade) : IReports
 {
-    private const string Title = "mesosmock grade";
+    private const string Command = "grade";
+    private const string Title = $"mesosmock {Command}";
 
     // GitHub shows 10 annotations of a kind for each workflow step.
     private const int AnnotationsMax = 10;
+
+    /// <summary>That of the checks, unless something else has ended the run.</summary>
+    public RunOutcome Outcome { get; init; } = grade.Outcome;
 
     private FrameworkFacts Facts => grade.Facts;
 
@@ -21,19 +25,11 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
     private string Kind => Facts.AbortReason is null ? TextTypes.WordOf(Facts.Kind) : "";
 
-    /// <summary>Why nothing was tested, unless an unclear check is reported as an error already.
-    /// </summary>
-    private string? UntestedWithoutError => grade.Checks.Any(
-        check => check.Verdict == Verdict.Unclear && grade.Baseline.Excuse(check) is null)
-        ? null
-        : grade.WhyUntested;
-
-    public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, json =>
+    public void WriteJson(Stream stream) => JsonParts.WriteReport(stream, Outcome, json =>
     {
         json.WriteString("profile", TextTypes.WordOf(grade.Plan.Profile));
         json.WriteNumber("seed", grade.Plan.Server.Cluster.Seed);
         json.WriteSeconds("seconds", grade.Duration.TotalSeconds);
-        json.WriteNumber("exit_code", grade.ExitCode);
         json.WriteString("trouble", Facts.AbortReason ?? grade.WhyUntested);
         json.WriteStartObject("framework");
         json.WriteString("name", Facts.Seen.Name);
@@ -61,15 +57,16 @@ internal sealed class GradeReports(GradeResult grade) : IReports
                 ("kind", Kind),
                 ("level", $"{Facts.Seen.Replicas}"),
             ],
-            [.. grade.Checks.Select(CaseOf), .. CasesOfRun()],
+            [.. grade.Checks.Select(CaseOf)],
             GradeText.Summary(grade));
-        JUnitFile.Write(stream, Title, [suite]);
+        JUnitFile.Write(stream, Command, [suite], Outcome);
     }
 
     public void WriteHtml(Stream stream) => HtmlPage.Write(
         stream,
         $"{Title}: {grade.Name}",
         [
+            Outcome.Line,
             string.Join("; ", GradeText.Tally(grade).Select(DescribeTally)),
             GradeText.DescribeFramework(Facts),
             GradeText.DescribeExpectation(grade) is { } expects
@@ -85,7 +82,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         var kinds = grade.Remarkable
             .Concat(grade.Checks.Where(check => check.IsBroken))
             .Where(check => grade.Baseline.Excuse(check) is null)
-            .GroupBy(AnnotationKindOf);
+            .ToLookup(AnnotationKindOf);
         foreach (var kind in kinds)
         {
             // If there are too many annotations, the last one counts the rest.
@@ -107,9 +104,9 @@ internal sealed class GradeReports(GradeResult grade) : IReports
             }
         }
 
-        if (UntestedWithoutError is { } why)
+        if (!Outcome.IsSuccess && !kinds.Contains("error"))
         {
-            yield return $"::error title={Title}::{Escape(why)}";
+            yield return $"::error title={Title}::{Escape(Outcome.Reason)}";
         }
 
         static string Escape(string text) =>
@@ -173,29 +170,6 @@ internal sealed class GradeReports(GradeResult grade) : IReports
         json.Write(result.Timeline);
     }
 
-    /// <summary>A JUnit error case for an interrupted <c>grade</c> run, whose skipped checks would
-    /// otherwise look like a pass.</summary>
-    private IEnumerable<JUnitCase> CasesOfRun()
-    {
-        if (grade.IsInterrupted)
-        {
-            yield return new JUnitCase("grade", "run", grade.Duration, JUnitOutcome.Error)
-            {
-                Type = "interrupted",
-                Message = "the run was interrupted",
-            };
-        }
-
-        if (UntestedWithoutError is { } why)
-        {
-            yield return new JUnitCase("grade", "run", grade.Duration, JUnitOutcome.Error)
-            {
-                Type = CheckResult.Unclear,
-                Message = why,
-            };
-        }
-    }
-
     private JUnitCase CaseOf(CheckResult result)
     {
         var known = grade.Baseline.Excuse(result);
@@ -212,7 +186,7 @@ internal sealed class GradeReports(GradeResult grade) : IReports
 
         var id = CheckIds.InFiles(result.Check.Id);
         var family = id.Split('-')[0];
-        return new JUnitCase($"grade.{family}", id, result.Duration, outcome)
+        return new JUnitCase($"{Command}.{family}", id, result.Duration, outcome)
         {
             Type = result.Word,
             Message = known?.Text ?? result.WithQuestion(result.Sentence),

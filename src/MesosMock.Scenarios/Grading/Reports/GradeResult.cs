@@ -93,32 +93,51 @@ internal sealed record GradeResult(
             var wanted = Checks.Where(one => Checks is [_] || one.Check != CheckCatalogue.Baseline);
             return wanted.Any(check => check.IsJudged)
                 ? null
-                : "nothing was tested: no check could judge the framework";
+                : $"{RunOutcome.NothingTested}: no check could judge the framework";
         }
     }
 
-    public int ExitCode
+    public RunOutcome Outcome
     {
         get
         {
+            const string Noun = "check";
             if (IsInterrupted)
             {
-                return ExitCodes.Interrupted;
+                return RunOutcome.Interrupted;
             }
 
             if (HasNoFramework)
             {
-                return ExitCodes.NotReachable;
+                return RunOutcome.NoFramework;
             }
 
             var unexcused = Checks.Where(check => Baseline.Excuse(check) is null).ToList();
-            if (unexcused.Exists(Fails))
+            if (unexcused.FindAll(Fails) is [_, ..] failures)
             {
-                return ExitCodes.Refused;
+                return RunOutcome.OfFailures(Noun, failures.Select(check => check.Verdict));
             }
 
-            var isUnclear = unexcused.Exists(check => check.Verdict == Verdict.Unclear);
-            return isUnclear || WhyUntested is not null ? ExitCodes.Broken : ExitCodes.Good;
+            var late = LateFindings.Select(proven => proven.Finding);
+            if (late.FirstOrDefault(one => one is { Severity: Severity.Error, IsIgnored: false })
+                is { } error)
+            {
+                return RunOutcome.Failed($"the linter found the error {error.Rule} after a check");
+            }
+
+            if (WhyUntested is { } why)
+            {
+                return RunOutcome.Unclear(why);
+            }
+
+            if (unexcused.Count(check => check.Verdict == Verdict.Unclear) is > 0 and var unclear)
+            {
+                return RunOutcome.OfUnclear(Noun, unclear);
+            }
+
+            var judged = Counts.Of(Checks.Count(check => check.IsJudged), Noun);
+            var beside = unexcused.Count < Checks.Count ? ", apart from the known failures" : "";
+            return RunOutcome.Passed($"{judged} judged, and none failed{beside}");
         }
     }
 

@@ -251,11 +251,6 @@ internal static partial class GradeText
     /// needed.</summary>
     public static IEnumerable<string> Rest(GradeResult grade)
     {
-        if (grade.WhyUntested is { } why)
-        {
-            yield return why;
-        }
-
         (string Title, Verdict Verdict)[] kinds =
         [
             (CheckResult.Unclear, Verdict.Unclear), ("not judged", Verdict.NotApplicable),

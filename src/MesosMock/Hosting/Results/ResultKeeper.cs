@@ -51,14 +51,15 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
 
     /// <summary>Writes the page for the last time. A pipe or a device gets only this one.</summary>
     /// <param name="listed">Findings that the caller prints itself.</param>
+    /// <param name="outcome">The run's outcome if the page can be written; null for none.</param>
     /// <returns>The lines for the terminal.</returns>
-    public List<string> Finish(IEnumerable<Finding> listed)
+    public List<string> Finish(IEnumerable<Finding> listed, RunOutcome? outcome)
     {
         List<string> lines = [.. Results.Describe(listed)];
         if (path is not null)
         {
             _writing.Wait();
-            if (TryWrite(path, Page.Prepare()))
+            if (TryWrite(path, Page.Prepare(outcome)))
             {
                 lines.Add(SafeText.Of($"report: {path}"));
             }

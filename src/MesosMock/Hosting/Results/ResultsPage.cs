@@ -77,7 +77,8 @@ internal sealed class ResultsPage(RunResults results)
     }
 
     /// <summary>Takes the page's present content, so that another thread can write it.</summary>
-    public Action<Stream> Prepare()
+    /// <param name="outcome">Null while the run goes on, and if it is no test.</param>
+    public Action<Stream> Prepare(RunOutcome? outcome = null)
     {
         var lint = results.Lint;
         var findings = lint.Findings is [] ? "" : $"; lint: {lint.Summarize()}";
@@ -91,7 +92,8 @@ internal sealed class ResultsPage(RunResults results)
         {
             Jobs = [.. jobs],
         };
-        string[] notes = [results.Count() + findings, _facts, Caution];
+        string[] end = outcome is null ? [] : [outcome.Line];
+        string[] notes = [.. end, results.Count() + findings, _facts, Caution];
         HtmlSection[] sections = [.. results.All.Select(SectionOf)];
         return stream =>
             HtmlPage.Write(stream, "MesosMock: results of a run", notes, sections, run);

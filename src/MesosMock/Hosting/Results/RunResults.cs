@@ -19,6 +19,40 @@ internal sealed record ClusterResults(
     /// <summary>Whether the framework's process has exited with an error, and had no reason to.
     /// </summary>
     public bool HasCrashed { get; init; }
+
+    /// <summary>How each framework does now; empty unless the run may be a test.</summary>
+    public IReadOnlyList<FrameworkHealth> Health { get; init; } = [];
+
+    /// <summary>What is wrong now, and has no verdict yet; null for nothing.</summary>
+    public string? Unjudged
+    {
+        get
+        {
+            var pending = Stories.Where(story => story.ShownVerdict == Verdict.Open).ToList();
+            var ofStories = pending.Select(story => story.Judgement?.Problem).Where(IsHarm);
+            var differences = Health.Where(health => pending is not [] && health.IsUnclear)
+                .Select(health => health.Difference);
+            var others = Health.Where(HasLostWork).Select(health => health.Problem);
+            if (ofStories.Concat(differences).Concat(others).FirstOrDefault() is { } problem)
+            {
+                return problem.Text;
+            }
+
+            var check = Checks.FirstOrDefault(
+                run => run.State is CheckState.Learning or CheckState.Playing);
+            return check is null ? null : CheckText.NameOf(check.Entry);
+        }
+    }
+
+    /// <summary>A verdict also waits for a framework that is as before.</summary>
+    private static bool IsHarm(Problem? problem) => problem?.Kind is not (null
+        or ProblemKind.RecentChange or ProblemKind.FailureNotOver or ProblemKind.JobNotOver);
+
+    /// <summary>A real task can fail without any story. Under a ratio, some task is nearly always
+    /// missing for a moment.</summary>
+    private static bool HasLostWork(FrameworkHealth health) =>
+        health is { Failures: > 0, IsRoutine: false, Problem.Damage: Damage.Lost }
+        && Recovery.IsOwed(health.Problem, health.Doubt);
 }
 
 /// <summary>The verdict on a story, a check or a replay.</summary>
@@ -77,6 +111,7 @@ internal sealed class RunResults
     private readonly SortedDictionary<int, JobsView> _jobs = [];
     private OrderedDictionary<(bool IsCheck, long Number), RunResult> _current = [];
     private IReadOnlyList<Finding> _earlierFindings = [];
+    private string? _unjudgedEarlier;
     private ClusterResults? _cluster;
 
     /// <summary>The number of the newest cluster, from 1; 0 before the first.</summary>
@@ -84,6 +119,10 @@ internal sealed class RunResults
 
     /// <summary>Whether the process of the last cluster is down after a crash.</summary>
     public bool HasCrashed => _cluster is { HasCrashed: true };
+
+    /// <summary>What was wrong when a cluster ended, and had no verdict; null for nothing.
+    /// </summary>
+    public string? Unjudged => _unjudgedEarlier ?? _cluster?.Unjudged;
 
     public IEnumerable<RunResult> All => _earlier.Concat(Current);
 
@@ -115,6 +154,9 @@ internal sealed class RunResults
         var isNew = cluster.StartedAt != _cluster?.StartedAt;
         if (isNew)
         {
+            // A replay takes over the verdict that the story before it was waiting for.
+            var isReplay = cluster.Checks is [{ Entry.IsReplay: true }, ..];
+            _unjudgedEarlier = isReplay ? _unjudgedEarlier : Unjudged;
             _earlierFindings = Lint.Findings;
             Keep(_current.Values);
             _current = [];

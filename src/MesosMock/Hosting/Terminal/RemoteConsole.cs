@@ -62,7 +62,7 @@ internal static class RemoteConsole
                 settings.Console, facts, client, (master, cluster), cancellationToken);
             await Task.Run(() => results.FollowAsync(SourceOf(cluster), opening), default);
             var fault = await opening;
-            results.Finish(listed: []).ForEach(errors.WriteLine);
+            results.Finish(listed: [], outcome: null).ForEach(errors.WriteLine);
             if (fault is null)
             {
                 return results.Failures.All is [] ? ExitCodes.Good : ExitCodes.Refused;
