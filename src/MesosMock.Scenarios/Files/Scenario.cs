@@ -116,6 +116,9 @@ internal sealed record Step(Verb Verb)
     /// if it begins with something else.</summary>
     public string? LintRule { get; init; }
 
+    /// <summary>Whether an expression of the step is about the linter's findings.</summary>
+    public bool AsksLinter { get; init; }
+
     /// <summary>Whether the step's expression waits for the framework's process to exit.</summary>
     public bool AwaitsExit { get; init; }
 

@@ -29,6 +29,7 @@ internal static partial class StepNeeds
             NeedsFramework = step.Verb != Verb.Never && !onlyChangesCluster,
             NeedsProcess = changesProcess
                 || expressions.Any(expression => expression.Words.Contains(ProcessCondition.Word)),
+            AsksLinter = expressions.Any(expression => expression.NeedsLinter),
             AwaitsExit = expressions.Any(expression => expression.AwaitsExit),
             AwaitedEvent = ReadLeadingType("event", step.Expression ?? ""),
             AwaitedCall = ReadLeadingType("call", step.Expression ?? ""),

@@ -263,10 +263,15 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
     private void Disturb(string line, LineOutcome outcome)
     {
         var past = run.Cluster.Simulator.Actions.History.Find(outcome.Sequence ?? 0);
-        if (!run.Subject.IsDisturbed || past is not { Result.Facts.ChangesNothing: true })
+        if (run.Subject.IsDisturbed && past is { Result.Facts.ChangesNothing: true })
         {
-            run.Subject.Disturb(line, ActionLines.ChangesProcess(run.Variables.Fill(line)));
+            return;
         }
+
+        var changesProcess = ActionLines.ChangesProcess(run.Variables.Fill(line));
+        run.Subject.Disturb(line, changesProcess);
+        run.HasUnjudgedFailure |= changesProcess
+            || run.Cluster.Simulator.Observers.Failures.State.Newest == outcome.Sequence;
     }
 
     private Task<LineOutcome> StartLine(Step step, string line)

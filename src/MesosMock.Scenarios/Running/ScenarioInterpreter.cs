@@ -13,6 +13,7 @@ internal sealed class ScenarioInterpreter
     private readonly WaitSteps _waits;
     private readonly ActionSteps _actions;
     private readonly NeverSteps _nevers;
+    private readonly ScenarioEnd _end;
     private readonly IEnumerator<bool> _steps;
     private bool _isWaitingForFramework;
 
@@ -23,6 +24,7 @@ internal sealed class ScenarioInterpreter
         _waits = new WaitSteps(_run);
         _actions = new ActionSteps(_run, _waits);
         _nevers = new NeverSteps(_run);
+        _end = new ScenarioEnd(_run, _waits);
         _steps = PlayAll().GetEnumerator();
     }
 
@@ -93,32 +95,38 @@ internal sealed class ScenarioInterpreter
 
     private IEnumerable<bool> PlayAll()
     {
-        foreach (var turn in Play(_run.Scenario.Steps))
+        Func<IEnumerable<bool>>[] parts =
+        [
+            () => Play(_run.Scenario.Steps),
+            AwaitFramework,
+            _end.JudgeLastFailure,
+            EndNevers,
+            _end.JudgeLastProblem,
+        ];
+        foreach (var part in parts.TakeWhile(_ => !_run.IsOver))
         {
-            yield return turn;
-        }
-
-        if (_run.IsOver)
-        {
-            yield break;
-        }
-
-        foreach (var turn in AwaitFramework())
-        {
-            yield return turn;
-        }
-
-        _nevers.CheckAll();
-        if (!_run.IsOver)
-        {
-            _nevers.PassAll();
-            foreach (var turn in _waits.FinishRecovery())
+            foreach (var turn in part())
             {
                 yield return turn;
             }
         }
 
+        _end.JudgeFindings();
         _run.End();
+    }
+
+    /// <summary>Ends the steps with <c>never</c>, and then awaits the rest of the failure.
+    /// </summary>
+    private IEnumerable<bool> EndNevers()
+    {
+        _nevers.CheckAll();
+        if (_run.IsOver)
+        {
+            return [];
+        }
+
+        _nevers.PassAll();
+        return _waits.FinishRecovery();
     }
 
     private IEnumerable<bool> Play(IEnumerable<Step> steps)

@@ -26,7 +26,8 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
 
     public static ScenarioProgress Of(ScenarioRun run, NeverSteps nevers)
     {
-        var steps = run.Scenario.AllSteps.Select(step => ViewOf(step, run, nevers));
+        var steps = run.Scenario.AllSteps.Concat(run.Results.Implied)
+            .Select(step => ViewOf(step, run, nevers));
         return new(run.Scenario, [.. steps])
         {
             Framework = run.Subject.Name,

@@ -93,6 +93,9 @@ internal sealed class ScenarioRun(
     /// has run.</summary>
     public long? FirstDo { get; set; }
 
+    /// <summary>Whether a failure was injected, and no <c>expect</c> has ended since.</summary>
+    public bool HasUnjudgedFailure { get; set; }
+
     /// <summary>The journal's last entry when the newest wait ended.</summary>
     public long AwaitedUpTo { get; set; }
 

@@ -6,6 +6,11 @@ internal sealed class StepResults(
 {
     private readonly Dictionary<string, StepResult> _results = [];
 
+    public IEnumerable<StepResult> All => _results.Values;
+
+    /// <summary>The steps that <see cref="ScenarioEnd"/> has added.</summary>
+    public List<Step> Implied { get; } = [];
+
     /// <summary>Reports a result, and keeps it if it is the step's worst so far.</summary>
     public void Record(StepResult result)
     {
@@ -56,8 +61,7 @@ internal sealed class StepResults(
         var timeline = hasFailed ? subject.MarkDamage() : subject.Timeline;
         var damaged =
             timeline.Lanes.Where(lane => lane is { Kind: LaneKind.Task, Damage: not null });
-        var steps =
-            scenario.AllSteps.Select(step => _results.GetValueOrDefault(step.Number) ?? skip(step));
+        var steps = scenario.AllSteps.Concat(Implied).Select(step => Find(step) ?? skip(step));
         var cursor = new JournalCursor(journal, after: firstEntry);
         return new ScenarioResult(scenario, [.. steps])
         {

@@ -42,6 +42,7 @@ internal sealed class WaitSteps(ScenarioRun run)
         }
 
         run.AwaitedUpTo = run.Journal.Last;
+        run.HasUnjudgedFailure &= step.Verb != Verb.Expect;
         var hasHeld = watch.Verdict is Verdict.Pass or Verdict.Weak || watch.Judgement.IsAsked;
         _hasSeenEntries |= hasHeld && step.Verb == Verb.Expect && watch.HasSeenEntries;
         if (isClosing && hasHeld && !IsCheck)
@@ -198,7 +199,8 @@ internal sealed class WaitSteps(ScenarioRun run)
     /// last failure.</summary>
     private bool IsClosing(Step step)
     {
-        var lastJudged = run.Scenario.Steps.LastOrDefault(other => other.Verb
+        var steps = run.Scenario.Steps.Concat(run.Results.Implied);
+        var lastJudged = steps.LastOrDefault(other => other.Verb
             is Verb.Do or Verb.Crash or Verb.Repeat
             || other is { Verb: Verb.Expect, IsOnlySteady: true });
         return step.Verb == Verb.Expect && ReferenceEquals(step, lastJudged);

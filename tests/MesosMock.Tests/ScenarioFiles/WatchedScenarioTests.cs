@@ -46,7 +46,7 @@ public sealed class WatchedScenarioTests
         await PlayAsync(Steps, new(), "break event(UPDATE, state=FAILED)", second: 1);
 
         Assert.Equal(1, _stops);
-        Assert.Equal("Pass Current Pending", StatesOf(_seen[^2]));
+        Assert.Equal("Pass Current Pending", StatesOf(_seen.Last(one => one.Steps.Count == 3)));
     }
 
     [Theory]
@@ -57,6 +57,7 @@ public sealed class WatchedScenarioTests
         var steps = $$"""
             { wait = 'steady' }, { do = {{lines}} },
             { wait = 'count(agent(*)) > 0', hold = '2s' }, { do = 'time resume' },
+            { expect = 'count(agent(*)) > 0' },
             """;
 
         var result = await PlayAsync(steps, new());
