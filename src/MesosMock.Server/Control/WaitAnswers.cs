@@ -70,7 +70,7 @@ internal sealed class WaitAnswers(EndpointServices services)
             "no task or message was affected; agent(framework=*) selects agents with tasks";
         var advice = new Unmet(miss.Subject is "" ? Advice : miss.Subject);
         var missed = failed with { Time = $"because {Miss}", Unmet = [advice] };
-        return FailAsync(context, wait, Miss, missed);
+        return FailAsync(context, wait, Miss, missed, miss);
     }
 
     /// <summary>Answers a wait whose expression has not held, and says if it has ended before its
@@ -85,7 +85,11 @@ internal sealed class WaitAnswers(EndpointServices services)
     }
 
     public async Task<ControlAnswer> FailAsync(
-        HttpContext context, PendingWait wait, string error, FailedExpectation failed)
+        HttpContext context,
+        PendingWait wait,
+        string error,
+        FailedExpectation failed,
+        Doubt? doubt = null)
     {
         // Without Retry-After, OkHttp repeats a request after a 408, which doubles the time limit.
         context.Response.Headers.RetryAfter = "1";
@@ -95,7 +99,7 @@ internal sealed class WaitAnswers(EndpointServices services)
         var notes = await FindNotesAsync();
         var judgement = wait.Expression.Steady?.Judgement is { IsAsked: true } asked
             ? asked
-            : Verdicts.OfUnmetWait(wait.Expression.Doubt);
+            : Verdicts.OfUnmetWait(doubt ?? wait.Expression.Doubt);
         var unclear = judgement.Difference is { } difference
             ? SafeText.Of(JudgementText.OfDifference(difference)) + AdviseOnJobs(difference)
             : judgement.Doubt?.Text;

@@ -181,7 +181,9 @@ internal sealed class WaitHandler(EndpointServices services)
             return await _answers.FailAsync(context, wait, failed, exitCode);
         }
 
-        if (asked.FailsOnMiss && await FindMissAsync() is { } miss)
+        // A framework that has failed must not be excused by a miss.
+        var isUnmet = hasHeld == asked.IsNever;
+        if (asked.FailsOnMiss && !isUnmet && await FindMissAsync() is { } miss)
         {
             return await _answers.MissAsync(context, wait, failed, miss);
         }

@@ -62,6 +62,14 @@ internal sealed class MockProcess : IAsyncDisposable
         return mock;
     }
 
+    /// <summary>Starts any command, and does not wait for it.</summary>
+    public static MockProcess Launch(string[] wrapper, params string[] arguments)
+    {
+        var mock = new MockProcess(Process.Start(StartOf(wrapper, arguments))!); // else it throws
+        mock._reading = mock.ReadErrorsAsync();
+        return mock;
+    }
+
     /// <summary>Runs a command that ends by itself.</summary>
     public static Task<(int ExitCode, string Output, string Errors)> RunAsync(
         params string[] arguments) => Programs.RunAsync(StartOf([], arguments));
@@ -76,9 +84,11 @@ internal sealed class MockProcess : IAsyncDisposable
     }
 
     /// <summary>Waits until the process has ended.</summary>
-    public async Task<(int ExitCode, string Output, string Errors)> WaitAsync()
+    /// <param name="timeMax">Ends the wait for a command that has several waits of its own.</param>
+    public async Task<(int ExitCode, string Output, string Errors)> WaitAsync(
+        TimeSpan? timeMax = null)
     {
-        using var patience = new CancellationTokenSource(Patience.Max);
+        using var patience = new CancellationTokenSource(timeMax ?? Patience.Max);
         var output = _process.StandardOutput.ReadToEndAsync(patience.Token);
         await _reading.WaitAsync(patience.Token);
         await _process.WaitForExitAsync(patience.Token);

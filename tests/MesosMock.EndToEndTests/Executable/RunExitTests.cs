@@ -61,6 +61,26 @@ public sealed class RunExitTests
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task A_wait_of_ctl_for_steady_is_unclear_if_the_failure_has_hit_nothing()
+    {
+        using var file = new TemporaryFile("framework.calm_time = '1s'");
+        await using var mock = await MockProcess.StartAsync(
+            ["--like-mesos", "-c", file.Path, .. Demo]);
+        string[] wait = ["ctl", "--port", $"{mock.Port}", "--json", "wait", "steady"];
+        await mock.Control.WaitAsync("count(task(state=RUNNING)) >= 3");
+        await mock.Control.DoAsync("agents add 1");
+        var (afterRepair, _, _) = await MockCommand.RunAsync(wait);
+
+        await mock.Control.DoAsync("fault add kill.lost");
+        var (afterMiss, answer, _) = await MockCommand.RunAsync(wait);
+        await mock.Control.DoAsync("tasks force task(state=RUNNING) FAILED --mode one");
+        var (afterHit, _, _) = await MockCommand.RunAsync(wait);
+
+        Assert.Equal((0, 4, 0), (afterRepair, afterMiss, afterHit));
+        Assert.Contains("\"verdict\":\"unclear\"", answer);
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task A_crash_without_any_failure_fails_a_headless_run()
     {
         const string Script = """

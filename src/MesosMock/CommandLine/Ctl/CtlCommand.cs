@@ -100,6 +100,8 @@ internal static class CtlCommand
                     return Usage(mistake, context);
                 }
 
+                // No further line can make the failure before this wait hit something.
+                request = request.AwaitsSteady ? request.FailingOnMiss() : request;
                 var answer = await sender.SendAsync(request, cancellationToken);
                 return printer.Print(request, answer);
             }
@@ -114,6 +116,12 @@ internal static class CtlCommand
             {
                 var problem = parsed.File is null ? NoLine : $"{parsed.File} has no line";
                 return Usage(problem, context);
+            }
+
+            if (code == ExitCodes.Good && script.Untested is { } outcome)
+            {
+                await context.Error.WriteLineAsync(outcome.Line);
+                return outcome.ExitCode;
             }
 
             return code;

@@ -23,6 +23,14 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
 
     public bool IsWait => Path == CtlQuery.Wait;
 
+    /// <summary>Whether the request is a wait that judges the framework.</summary>
+    public bool AwaitsSteady => IsWait
+        && WaitExpression.TryParse($"{Body?["expr"]}", out var expression, out _)
+        && expression is { Steady: not null };
+
+    /// <summary>Null unless the request is a valid action.</summary>
+    public ParsedAction? Action => IsAction ? ActionLines.Parse($"{Body?["action"]}") : null;
+
     /// <summary>Reads words that a shell has split; a single one may be a whole action.</summary>
     public static CtlRequest FromWords(IReadOnlyList<string> words)
     {
@@ -77,6 +85,14 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         // Passes the script line as a single argument, so that it is sent as it was written.
         string[] wholeLineAsOneWord = [line];
         return FromWords(wholeLineAsOneWord);
+    }
+
+    /// <summary>Makes a wait unclear if the last action has hit nothing.</summary>
+    public CtlRequest FailingOnMiss()
+    {
+        var body = Body?.DeepClone().AsObject();
+        body?.Add("fail_on_miss", true);
+        return this with { Body = body };
     }
 
     private static CtlRequest FromQuery(CtlQuery query, CtlOptions options)

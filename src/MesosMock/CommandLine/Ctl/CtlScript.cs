@@ -20,10 +20,14 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     // The prefix of ctl script lines that were copied from the manual or from a shell.
     private const string Command = $"{CommandLineProgram.Name} {CtlCommand.Name} ";
 
+    private readonly CtlFailures _failures = new(sender);
     private JsonNode? _lastActionSequence;
 
     /// <summary>Whether no line of the ctl script was run.</summary>
     public bool IsEmpty { get; private set; } = true;
+
+    /// <inheritdoc cref="CtlFailures.Untested"/>
+    public RunOutcome? Untested => _failures.Untested;
 
     /// <returns>The exit code: that of the line that failed, if one did.</returns>
     public Task<int> RunAsync(string path, CancellationToken cancellationToken) =>
@@ -207,11 +211,17 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
 
         var answer = await sender.SendAsync(request, cancellationToken);
         var code = (printer with { Place = place }).Print(request, answer);
-        if (code == ExitCodes.Good && request.IsAction)
+        if (code != ExitCodes.Good)
+        {
+            return code;
+        }
+
+        if (request.IsAction)
         {
             _lastActionSequence = JsonNode.Parse(answer.Text)?["seq"];
         }
 
+        await _failures.AddAsync(place, request, cancellationToken);
         return code;
     }
 

@@ -23,7 +23,7 @@ internal sealed class CtlSender(ControlClient client, TimeProvider time)
         _hasSent = true;
 
         // Only these lines wait for a closed port, so that a wrong address is reported at once.
-        var action = request.IsAction ? ActionLines.Parse($"{request.Body?["action"]}") : null;
+        var action = request.Action;
         client.Session ??= new(time);
         client.Session.WaitsOutRefusals =
             _hasRefusedConnections || action?.Action.Info.Name == ClusterActions.Reset;
