@@ -32,4 +32,7 @@ jobs:
           mesosmock ctl wait steady --timeout 60s
           mesosmock ctl master failover --gap 1s
           mesosmock ctl wait steady --timeout 2m
+          # Only a launch shows that the framework still works.
+          mesosmock ctl tasks force 'task(state=RUNNING)' FAILED --mode one
+          mesosmock ctl wait steady
           mesosmock ctl lint --fail-on error

@@ -30,4 +30,8 @@ chaos:
       python3 framework.py http://mesos:5050 &  # your framework
       post wait '{"expr": "steady", "timeout": "60s"}'
       post actions '{"action": "master failover --gap 1s"}'
-      post wait '{"expr": "steady and not lint(error)", "timeout": "2m"}'
+      post wait '{"expr": "steady", "timeout": "2m"}'
+      # Only a launch shows that the framework still works.
+      post actions '{"action": "tasks force task(state=RUNNING) FAILED --mode one"}'
+      post wait '{"expr": "steady"}'
+      post wait '{"expr": "not lint(error)", "timeout": "1s"}'

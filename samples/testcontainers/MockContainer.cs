@@ -53,7 +53,12 @@ internal static class MockContainer
         await MockContainer.SurvivesFailoverAsync(cluster, within: TimeSpan.FromMinutes(2));
     }
 
-    /// <summary>Fails the master over, and throws unless the framework recovers in time.</summary>
-    public static Task SurvivesFailoverAsync(MockCluster cluster, TimeSpan within) =>
-        cluster.ExpectRecoveryAsync("master failover --gap 1s", within);
+    /// <summary>Fails the master over, and then a task, since only a launch shows that the
+    /// framework still works. Throws unless the framework recovers from each in time.</summary>
+    public static async Task SurvivesFailoverAsync(MockCluster cluster, TimeSpan within)
+    {
+        await cluster.ExpectRecoveryAsync("master failover --gap 1s", within);
+        await cluster.ExpectRecoveryAsync(
+            "tasks force task(state=RUNNING) FAILED --mode one", within);
+    }
 }

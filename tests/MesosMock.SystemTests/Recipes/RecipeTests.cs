@@ -113,22 +113,12 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
         });
 
     [FactWith("bash", "setsid", "python3")]
-    public Task The_steps_for_GitHub_fail_a_framework_that_forgets_its_id() =>
-        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, async run =>
-        {
-            var steps = Recipe.Read(Recipe.GitHub).At("jobs.chaos.steps").AsArray();
-            var exported = run.Folder.PathOf("variables");
-            await Start(
-                ["bash", "-ec", $"{steps[^2]?.At("run")}"],
-                new() { ["RUNNER_TEMP"] = run.Folder.Path, ["GITHUB_ENV"] = exported })
-                .SucceedsAsync();
-
-            return await RunJobAsync(run, $"{steps[^1]?.At("run")}", File.ReadAllLines(exported));
-        });
+    public Task The_steps_for_GitHub_fail_a_framework_that_forgets_its_id_or_stops_launching() =>
+        AssertFindsBothAsync(RunGitHubAsync, failureCode: 1);
 
     [FactWith("bash", "setsid", "curl", "python3")]
-    public Task The_job_for_GitLab_fails_a_framework_that_forgets_its_id() =>
-        RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, RunGitLabAsync, CurlHttpError);
+    public Task The_job_for_GitLab_fails_a_framework_that_forgets_its_id_or_stops_launching() =>
+        AssertFindsBothAsync(RunGitLabAsync, CurlHttpError);
 
     public Task InitializeAsync() => Task.CompletedTask;
 
@@ -142,13 +132,32 @@ public sealed class RecipeTests : IAsyncLifetime, IDisposable
 
     public void Dispose() => _folder.Dispose();
 
+    private static Task AssertFindsBothAsync(
+        Func<RecipeRun, Task<(int ExitCode, string Output)>> recipe, int failureCode) =>
+        Task.WhenAll(
+            RecipeRun.AssertFindsAsync(SampleBug.ForgetsId, recipe, failureCode),
+            RecipeRun.AssertFindsAsync(
+                SampleBug.LaunchesNothingAfterSubscribingAgain, recipe, failureCode));
+
     /// <summary>Runs a script, and ends the framework that it leaves running, as a CI runner
     /// does.</summary>
     private static Task<(int ExitCode, string Output)> RunJobAsync(
         RecipeRun run, string script, params string[] variables)
     {
-        var job = $"trap 'kill $!' EXIT\n{run.Shorten(script, "2m", "15s")}";
+        var job = $"trap 'kill $!' EXIT\n{script}";
         return run.RunAsync(["env", .. variables, "bash", "-ec", job]);
+    }
+
+    private async Task<(int ExitCode, string Output)> RunGitHubAsync(RecipeRun run)
+    {
+        var steps = Recipe.Read(Recipe.GitHub).At("jobs.chaos.steps").AsArray();
+        var exported = run.Folder.PathOf("variables");
+        await Start(
+            ["bash", "-ec", $"{steps[^2]?.At("run")}"],
+            new() { ["RUNNER_TEMP"] = run.Folder.Path, ["GITHUB_ENV"] = exported })
+            .SucceedsAsync();
+
+        return await RunJobAsync(run, $"{steps[^1]?.At("run")}", File.ReadAllLines(exported));
     }
 
     private async Task<(int ExitCode, string Output)> RunGitLabAsync(RecipeRun run)

@@ -12,6 +12,12 @@ internal sealed record SampleBug(string Condition, string Replacement, string Sy
     public static readonly SampleBug ReplacesNoTask =
         new("if slot and state in ENDED:", "if False:", "did not run again");
 
+    public static readonly SampleBug LaunchesNothingAfterSubscribingAgain = new(
+        "self.pause = self.revive_at = self.reconcile_at = 0",
+        "self.pause = self.revive_at = self.reconcile_at = 0\n"
+            + "        if self.slots[0].task: self.waiting_slot = lambda: None",
+        "did not run again");
+
     public static readonly SampleBug KeepsCopies =
         new("if now() >= due]", "if False]", "run for the same work|TASK-TWO-COPIES");
 
