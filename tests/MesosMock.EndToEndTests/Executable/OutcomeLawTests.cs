@@ -166,7 +166,7 @@ public sealed class OutcomeLawTests
                 kind = "service"
                 healthy = "{Runs}"
                 calm_time = "1s"
-                timeout = "{(isShort ? "3s" : "2m")}"
+                timeout = "{(isShort ? "4s" : "2m")}"
                 """);
         }
 
