@@ -8,7 +8,7 @@ internal static class ConfigurationLoader
     /// <summary>Loads a file and the flags that override it.</summary>
     /// <param name="path">The file; null for the built-in defaults.</param>
     /// <param name="flags">Flags that override keys.</param>
-    /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    /// <param name="agents">Agents of a saved state, which come before those of the file.</param>
     /// <param name="readInput">Reads standard input; null if the caller needs it otherwise.</param>
     public static LoadedConfiguration Load(
         string? path,
@@ -49,7 +49,7 @@ internal static class ConfigurationLoader
     /// <param name="name">Name of the file for messages.</param>
     /// <param name="bytes">The file; null for the built-in defaults.</param>
     /// <param name="flags">Flags that override keys.</param>
-    /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    /// <param name="agents">Agents of a saved state, which come before those of the file.</param>
     public static LoadedConfiguration Read(
         string? name,
         byte[]? bytes,

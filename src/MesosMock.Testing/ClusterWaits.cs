@@ -16,7 +16,10 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     private static readonly TimeSpan ReportTimeoutMin = TimeSpan.FromMinutes(2);
 
     /// <summary>Default timeout of a wait, in real time.</summary>
-    public required TimeSpan DefaultTimeout { get; init; }
+    public TimeSpan DefaultTimeout => StatedTimeout ?? MockCluster.DefaultTimeout;
+
+    /// <summary>The option <c>Timeout</c>; null unless the test has set it.</summary>
+    public TimeSpan? StatedTimeout { get; init; }
 
     /// <summary>Folder for journals; null for the system's temporary folder.</summary>
     public string? JournalFolder { get; init; }
@@ -105,13 +108,8 @@ internal sealed class ClusterWaits(ControlClient control, Uri url)
     }
 
     /// <exception cref="ExpectationException">The framework was not steady in time.</exception>
-    public Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken)
-    {
-        // As with the other options, the timeout overrides the configuration file only if it
-        // differs from its default.
-        TimeSpan? changed = DefaultTimeout == MockCluster.DefaultTimeout ? null : DefaultTimeout;
-        return JudgeAsync(action: null, within ?? changed, cancellationToken);
-    }
+    public Task IsSteadyAsync(TimeSpan? within, CancellationToken cancellationToken) =>
+        JudgeAsync(action: null, within ?? StatedTimeout, cancellationToken);
 
     /// <exception cref="ExpectationException">The framework has not recovered, or the action hit no
     /// target.</exception>

@@ -180,7 +180,7 @@ public sealed class MockCluster : IAsyncDisposable
                 "count(agent(*)) >= 0", cancellationToken: cancellationToken).ConfigureAwait(false);
             var expectations = new ClusterWaits(control, master)
             {
-                DefaultTimeout = options.Timeout,
+                StatedTimeout = options.StatedTimeout,
                 JournalFolder = options.JournalFolder,
                 Start = now.Sequence ?? 0,
                 Test = test,
@@ -526,7 +526,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <summary>Creates a cluster that uses the given client.</summary>
     internal static MockCluster Over(ControlClient control, Uri url)
     {
-        var expectations = new ClusterWaits(control, url) { DefaultTimeout = DefaultTimeout };
+        var expectations = new ClusterWaits(control, url);
         return new MockCluster(url, new RemoteMock(), control, expectations);
     }
 
@@ -554,7 +554,7 @@ public sealed class MockCluster : IAsyncDisposable
         var url = mock.MasterUrls[0];
         var expectations = new ClusterWaits(control, url)
         {
-            DefaultTimeout = options.Timeout,
+            StatedTimeout = options.StatedTimeout,
             JournalFolder = options.JournalFolder,
             FindInternalError = () => mock.Current.Server.Fault,
             Test = test,

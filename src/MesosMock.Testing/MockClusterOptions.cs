@@ -37,11 +37,15 @@ public sealed record MockClusterOptions
 
     /// <summary>Whether the masters speak TLS; see <see cref="MockCluster.CaFile"/>.</summary>
     /// <value>Default false.</value>
-    public bool Tls { get; init; }
+    public bool Tls { get => StatedTls ?? false; init => StatedTls = value; }
 
     /// <summary>Whether clients must present a certificate. Implies <see cref="Tls"/>.</summary>
     /// <value>Default false.</value>
-    public bool RequireClientCertificate { get; init; }
+    public bool RequireClientCertificate
+    {
+        get => StatedClientCertificate ?? false;
+        init => StatedClientCertificate = value;
+    }
 
     /// <summary>Simulated seconds per real second.</summary>
     /// <value>Above 0. Default 1.</value>
@@ -52,7 +56,7 @@ public sealed record MockClusterOptions
     /// tasks start in half a second, send the states that Mesos sends, and keep running.
     /// </summary>
     /// <value>Default false. <see cref="Configure"/> can override each implied setting.</value>
-    public bool LikeMesos { get; init; }
+    public bool LikeMesos { get => StatedLikeMesos ?? false; init => StatedLikeMesos = value; }
 
     /// <summary>How long tasks run before they finish, as with <c>--run-for</c>. Task rules for
     /// some of the tasks come first.</summary>
@@ -97,7 +101,11 @@ public sealed record MockClusterOptions
 
     /// <summary>Default timeout of waits and expectations, in real time.</summary>
     /// <value>Default 10 s.</value>
-    public TimeSpan Timeout { get; init; } = MockCluster.DefaultTimeout;
+    public TimeSpan Timeout
+    {
+        get => StatedTimeout ?? MockCluster.DefaultTimeout;
+        init => StatedTimeout = value;
+    }
 
     /// <summary>Folder for the journals of failed expectations.</summary>
     /// <value>Default null: the system's temporary folder.</value>
@@ -125,4 +133,12 @@ public sealed record MockClusterOptions
     internal int? StatedMasters { get; private init; }
 
     internal double? StatedSpeed { get; private init; }
+
+    internal bool? StatedTls { get; private init; }
+
+    internal bool? StatedClientCertificate { get; private init; }
+
+    internal bool? StatedLikeMesos { get; private init; }
+
+    internal TimeSpan? StatedTimeout { get; private init; }
 }

@@ -8,25 +8,26 @@ namespace MesosMock.Testing;
 /// <summary>Turns the options of a test into those of a server.</summary>
 internal static class ServerOptions
 {
-    // An option replaces the value of the configuration file only if it differs from its default.
     private static readonly MockClusterOptions Defaults = new();
 
     /// <exception cref="ArgumentException">An option or the file is invalid.</exception>
     public static MasterServerOptions Of(MockClusterOptions options)
     {
-        var server = options.ConfigFile is { } path
-            ? Load(path, options.LikeMesos)
-            : CreateDefault(options.LikeMesos);
+        var file = options.ConfigFile is { } path ? Load(path, options.StatedLikeMesos) : null;
+        var isLikeMesos = file?.IsLikeMesos ?? options.LikeMesos;
+        var server = file?.Server ?? CreateDefault(isLikeMesos);
+        var hasTls =
+            options.RequireClientCertificate || (options.StatedTls ?? server.Tls.IsEnabled);
         return server with
         {
             Speed = options.StatedSpeed ?? server.Speed,
-            Cluster = ClusterOf(options, server.Cluster),
+            Cluster = ClusterOf(options with { LikeMesos = isLikeMesos }, server.Cluster),
             TaskEnvironment = [.. options.TaskEnvironment],
             Tls = server.Tls with
             {
-                IsEnabled = server.Tls.IsEnabled || options.Tls || options.RequireClientCertificate,
-                RequiresClientCertificate =
-                    server.Tls.RequiresClientCertificate || options.RequireClientCertificate,
+                IsEnabled = hasTls,
+                RequiresClientCertificate = options.StatedClientCertificate
+                    ?? (hasTls && server.Tls.RequiresClientCertificate),
             },
             Authentication =
                 options.Credentials.Count > 0 ? AuthenticationOf(options) : server.Authentication,
@@ -41,22 +42,24 @@ internal static class ServerOptions
     private static MasterServerOptions CreateDefault(bool isLikeMesos)
     {
         var cluster = new ClusterOptions { Seed = Defaults.Seed };
+        cluster = isLikeMesos ? cluster.AsRealistic().StartingTasksQuickly() : cluster;
         return new()
         {
             Address = IPAddress.Loopback,
             Port = 0,
-            Cluster = isLikeMesos ? cluster.AsRealistic().StartingTasksQuickly() : cluster,
+            Cluster = cluster with { HasStatedCapacity = false },
         };
     }
 
-    private static MasterServerOptions Load(string path, bool isLikeMesos)
+    private static Settings Load(string path, bool? likeMesos)
     {
         var seed = new FlagValue("seed", nameof(Defaults.Seed), $"{Defaults.Seed}", IsNumber: true);
         List<FlagValue> flags = [seed with { IsFallback = true }];
-        if (isLikeMesos)
+        if (likeMesos is { } isStated)
         {
             var option = nameof(Defaults.LikeMesos);
-            flags.Add(new(SettingsReader.LikeMesosKey, option, "true", IsNumber: false));
+            var text = OptionTypes.Boolean.Format(isStated);
+            flags.Add(new(SettingsReader.LikeMesosKey, option, text, IsNumber: false));
         }
 
         var loaded = ConfigurationLoader.Load(TestRun.PathOf(path), flags);
@@ -65,15 +68,18 @@ internal static class ServerOptions
             throw new ArgumentException(string.Join(Environment.NewLine, loaded.Problems));
         }
 
-        var cluster = settings.Cluster;
-        if (isLikeMesos)
+        settings = settings with { Rows = loaded.Rows };
+        var hasCapacity = settings.IsGiven(SettingsReader.CapacityKey);
+        var cluster = settings.Cluster with { HasStatedCapacity = hasCapacity };
+        if (settings.IsLikeMesos)
         {
             // Removes the last task rule, which keeps all tasks running: ClusterOf adds it again
             // after the rules of Configure.
             cluster = cluster with { TaskRules = [.. cluster.TaskRules.SkipLast(1)] };
         }
 
-        return WithOpenControl(ScenarioReader.Confine(settings.Server with { Cluster = cluster }));
+        var server = ScenarioReader.Confine(settings.Server with { Cluster = cluster });
+        return settings with { Server = WithOpenControl(server) };
     }
 
     private static AuthenticationOptions AuthenticationOf(MockClusterOptions options)
@@ -129,7 +135,7 @@ internal static class ServerOptions
         }
 
         cluster = options.Configure?.Invoke(cluster) ?? cluster;
-        if (cluster.Resources.NeedsFiniteCapacity())
+        if (!cluster.HasStatedCapacity && cluster.Resources.NeedsFiniteCapacity())
         {
             cluster = cluster with { Capacity = CapacityMode.Finite };
         }

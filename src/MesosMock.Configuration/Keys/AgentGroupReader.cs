@@ -12,9 +12,8 @@ internal static partial class AgentGroupReader
     /// <summary>The flag that takes the agents from a saved state.</summary>
     public const string StateFlag = "--from-state";
 
-    /// <summary>The reason given for ignoring the configuration file's agents when a saved state
-    /// supplies them.</summary>
-    public const string Replaced = $"{StateFlag} has other agents";
+    /// <summary>Why <see cref="SingleKeys"/> have no effect beside a saved state.</summary>
+    public const string Copied = $"{StateFlag} has the agents; [[agents]] groups add more";
 
     /// <summary>The maximum number of agents, per group and in total.</summary>
     public const int CountMax = 1_000_000;
@@ -176,14 +175,15 @@ internal static partial class AgentGroupReader
     }
 
     /// <summary>Lists the agents of a saved state among the keys of the effective
-    /// configuration.</summary>
-    public static void Show(ConfigurationReport report, IReadOnlyList<AgentGroupOptions> groups)
+    /// configuration. The lower indexes are those of the file's own groups.</summary>
+    public static void Show(
+        ConfigurationReport report, IReadOnlyList<AgentGroupOptions> groups, int firstIndex)
     {
         foreach (var (index, group) in groups.Index())
         {
             foreach (var (key, value) in SavedKeysOf(group))
             {
-                report.Add(new ConfigurationRow($"agents[{index}]", key, value, StateFlag));
+                report.Add(new($"agents[{firstIndex + index}]", key, value, StateFlag));
             }
         }
     }

@@ -13,6 +13,9 @@ internal sealed record Settings
         init => Server = Server with { Cluster = value };
     }
 
+    /// <summary>The key <c>like_mesos</c>, whose effects <see cref="Cluster"/> has.</summary>
+    public bool IsLikeMesos { get; init; }
+
     /// <summary>Whether to run without the console. Flag <c>--headless</c>.</summary>
     public bool IsHeadless { get; init; }
 

@@ -11,6 +11,7 @@ internal static class SettingsReader
 
     public const string LikeMesosKey = "like_mesos";
     public const string AgentCountKey = "mesos.agent_count";
+    public const string CapacityKey = "mesos.capacity";
 
     private const long Gibibyte = 1024 * 1024 * 1024;
     private const string AgentPortKey = "agent_port";
@@ -91,7 +92,7 @@ internal static class SettingsReader
     /// <summary>Reads the settings.</summary>
     /// <param name="report">Collects the results.</param>
     /// <param name="table">The root table; null if there is no file.</param>
-    /// <param name="agents">Agents of a saved state, which replace all others.</param>
+    /// <param name="agents">Agents of a saved state, which come before those of the file.</param>
     /// <param name="defaults">The values of keys that are not given; null for the usual ones.
     /// </param>
     /// <returns>The settings; only valid if the report has no problems.</returns>
@@ -121,22 +122,7 @@ internal static class SettingsReader
             cluster = cluster with { Capacity = CapacityMode.Finite };
         }
 
-        var mesos = root.Section("mesos");
-        cluster = ReadMesos(root, mesos, cluster);
-        if (agents is not null)
-        {
-            agents =
-            [
-                .. agents.Select(group =>
-                    AgentGroupReader.WithoutSavedAddress(group, cluster.AgentPort)),
-            ];
-            cluster = cluster with { Agents = agents };
-            var reason = agents.Count == 0 ? "mesos-agent adds agents" : AgentGroupReader.Replaced;
-            root.Ignore(["agents"], reason);
-            mesos.Ignore(AgentGroupReader.SingleKeys, reason);
-            AgentGroupReader.Show(report, agents);
-        }
-
+        cluster = ReadMesos(report, root, cluster, agents);
         CheckListeners(root, cluster);
         cluster = EmulationReader.Read(root.Section("emulation"), cluster);
         cluster = cluster with
@@ -160,7 +146,7 @@ internal static class SettingsReader
         server = server with { Lint = ReadLint(root.Section("lint")) };
         var console = ReadConsole(root.Section("console"), root.Section("keys"));
         root.Finish();
-        return new() { Server = server, Log = log, Console = console };
+        return new() { Server = server, Log = log, Console = console, IsLikeMesos = isLikeMesos };
     }
 
     private static string? FindIgnoredRuleProblem(string ruleAtFramework)
@@ -254,23 +240,45 @@ internal static class SettingsReader
         };
     }
 
+    /// <param name="report">Collects the results.</param>
+    /// <param name="root">The root table.</param>
+    /// <param name="cluster">What is read so far.</param>
+    /// <param name="copied">The agents of a saved state; empty for a stand-in of a master, which
+    /// begins without agents, and null for any other mock.</param>
     private static ClusterOptions ReadMesos(
-        SectionReader root, SectionReader section, ClusterOptions cluster)
+        ConfigurationReport report,
+        SectionReader root,
+        ClusterOptions cluster,
+        IReadOnlyList<AgentGroupOptions>? copied)
     {
+        const string AgentsKey = "agents";
+        var section = root.Section("mesos");
         var single = AgentGroupReader.ReadSingle(section, cluster);
-        var groups = root.Sections("agents");
-        if (groups.Count > 0)
+        var capacity = section.Read("capacity", cluster.Capacity, Capacity);
+        var tables = root.Sections(AgentsKey);
+        var groups = (copied ?? [])
+            .Select(group => AgentGroupReader.WithoutSavedAddress(group, cluster.AgentPort))
+            .ToList();
+        AgentGroupReader.Show(report, groups, firstIndex: tables.Count);
+        groups.AddRange(tables.Select(table => AgentGroupReader.Read(table, cluster)));
+        if (copied is [])
         {
-            section.Ignore(AgentGroupReader.SingleKeys, "there are [[agents]] groups");
+            const string Reason = "mesos-agent adds agents";
+            groups.Clear();
+            root.Ignore([AgentsKey], Reason);
+            section.Ignore(AgentGroupReader.SingleKeys, Reason);
+        }
+        else if (groups.Count > 0)
+        {
+            var reason = copied is null ? "there are [[agents]] groups" : AgentGroupReader.Copied;
+            section.Ignore(AgentGroupReader.SingleKeys, reason);
+        }
+        else
+        {
+            groups.Add(single);
         }
 
-        return cluster with
-        {
-            Capacity = section.Read("capacity", cluster.Capacity, Capacity),
-            Agents = groups.Count == 0
-                ? [single]
-                : [.. groups.Select(group => AgentGroupReader.Read(group, cluster))],
-        };
+        return cluster with { Capacity = capacity, Agents = groups };
     }
 
     private static void CheckCounts(SectionReader root, ClusterOptions cluster)

@@ -157,7 +157,18 @@ public sealed record ClusterOptions
 
     /// <summary>Whether resources in use are subtracted from later offers.</summary>
     /// <value>Default <see cref="CapacityMode.Infinite"/>.</value>
-    public CapacityMode Capacity { get; init; } = CapacityMode.Infinite;
+    public CapacityMode Capacity
+    {
+        get;
+        init
+        {
+            field = value;
+            HasStatedCapacity = true;
+        }
+    } = CapacityMode.Infinite;
+
+    /// <summary>Whether <see cref="Capacity"/> was set, even to its default.</summary>
+    internal bool HasStatedCapacity { get; init; }
 
     /// <summary>The agents, in groups of identical agents, in the order of the file.</summary>
     /// <value>At least one group. Default one group of two agents.</value>

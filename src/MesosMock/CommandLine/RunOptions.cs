@@ -155,7 +155,7 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         if (scenario is null && IsDrivenByTest(result))
         {
             var usual = TestConfiguration.Fallbacks(hasAgents: state is not null);
-            flags = [.. flags.UnionBy(usual, flag => flag.Key)];
+            flags = [.. flags.Select(TestConfiguration.AsGiven).UnionBy(usual, flag => flag.Key)];
         }
 
         var loaded = _masterFlags.Load(result, fallbacks => scenario is { Length: > 0 }

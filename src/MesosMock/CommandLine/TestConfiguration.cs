@@ -19,6 +19,10 @@ internal static class TestConfiguration
         }
     }
 
+    /// <summary>A binding always gives <c>--like-mesos</c>, so that is only its default.</summary>
+    public static FlagValue AsGiven(FlagValue flag) =>
+        flag.Key == SettingsReader.LikeMesosKey ? flag with { IsFallback = true } : flag;
+
     /// <summary>Loads the cluster configuration of a scenario file. Only command-line flags can set
     /// its listen addresses.</summary>
     public static LoadedConfiguration LoadScenario(string path, IReadOnlyList<FlagValue> flags)

@@ -23,7 +23,7 @@ internal static class DemoCluster
             TaskRules = RunTimes.Add(settings.Cluster.TaskRules, Rules(settings.IsLargeDemo)),
         };
         cluster = StartTasksQuickly(cluster, settings);
-        if (!settings.IsGiven("mesos.capacity"))
+        if (!settings.IsGiven(SettingsReader.CapacityKey))
         {
             cluster = cluster with { Capacity = CapacityMode.Finite };
         }

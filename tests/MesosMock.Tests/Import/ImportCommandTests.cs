@@ -209,7 +209,7 @@ public sealed class ImportCommandTests
     }
 
     [Fact]
-    public async Task Agents_of_a_saved_state_replace_those_of_the_configuration()
+    public async Task The_agents_of_the_configuration_follow_those_of_a_saved_state()
     {
         using var file = new TemporaryFile(State);
         using var configuration = new TemporaryFile("seed = 7\n[[agents]]\ncount = 9\n");
@@ -218,10 +218,10 @@ public sealed class ImportCommandTests
             ["-c", configuration.Path, "--from-state", file.Path]);
 
         Assert.Equal(7UL, answer.Started!.Cluster.Seed);
-        Assert.Equal(4, answer.Started.Cluster.Agents.Sum(group => group.Count));
-        Assert.Contains(
-            "agents is ignored because --from-state has other agents", answer.Error,
-            StringComparison.Ordinal);
+        Assert.Equal(13, answer.Started.Cluster.Agents.Sum(group => group.Count));
+        Assert.Equal(9, answer.Started.Cluster.Agents[^1].Count);
+        Assert.Distinct(answer.Started.Rows.Select(row => row.Path));
+        Assert.DoesNotContain("is ignored", answer.Error, StringComparison.Ordinal);
     }
 
     [Theory]
