@@ -67,12 +67,13 @@ internal static class DesignReader
     }
 
     /// <summary>The stated keys of the <c>[framework]</c> table, as lines of TOML.</summary>
-    public static IEnumerable<string> LinesOf(FrameworkDesign design)
+    public static IEnumerable<string> LinesOf(FrameworkDesign design) => StatedRowsOf(design)
+        .Select(row => $"{TomlText.FormatKey(row.Path.Split('.'))} = {row.Value}");
+
+    public static IEnumerable<ConfigurationRow> StatedRowsOf(FrameworkDesign design)
     {
         var rows = ConfigurationReport.RowsOf(section => Read(section, design));
-        var unstated = ConfigurationReport.RowsOf(section => Read(section, new()));
-        return rows.Except(unstated)
-            .Select(row => $"{TomlText.FormatKey(row.Path.Split('.'))} = {row.Value}");
+        return rows.Except(ConfigurationReport.RowsOf(section => Read(section, new())));
     }
 
     private static FrameworkDesign ReadApps(SectionReader apps, FrameworkDesign design)

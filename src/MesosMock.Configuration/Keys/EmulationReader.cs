@@ -8,16 +8,31 @@ internal static class EmulationReader
     private static readonly OptionType<int> Count =
         OptionTypes.Integer(0, EmulationSetting.CountMax);
 
+    /// <summary>How often a ratio hits services; null for as usual.</summary>
+    public static OptionType<TimeSpan?> ServiceInterval { get; } = OptionTypes.OrWord(
+        OptionTypes.Duration with
+        {
+            Text = TextTypes.DurationFrom(ServiceIntervals.Min)
+                .Or(FrameworkDesign.Never, interval => (TimeSpan?)interval)
+                .To(interval => interval ?? ServiceDraws.Never),
+            Format = interval => TomlText.Quote(interval == ServiceDraws.Never
+                ? FrameworkDesign.Never
+                : DurationText.Format(interval)),
+        },
+        FrameworkDesign.Unstated,
+        interval => (TimeSpan?)interval);
+
     public static ClusterOptions Read(SectionReader section, ClusterOptions cluster)
     {
         var requiresAcknowledgement = section.Read(
             "require_acknowledgement", cluster.RequireAcknowledgement, OptionTypes.Boolean);
         var values = EmulationValues.Of(cluster);
-        values = ReadSettings(section.Section("task_state"), values, isOfAgents: false);
+        var ofTasks = section.Section("task_state");
+        values = ReadSettings(ofTasks, values, isOfAgents: false);
         return cluster with
         {
             RequireAcknowledgement = requiresAcknowledgement,
-            TaskState = values.Tasks,
+            TaskState = ReadIntervals(ofTasks, values.Tasks),
             Agent = ReadAgent(section.Section("agent"), values),
             Resources = ReadResources(
                 section.Section("resources"), cluster.Resources, cluster.Capacity),
@@ -54,6 +69,20 @@ internal static class EmulationReader
             section.Problem(
                 keys, $"the sum of {string.Join(", ", keys)} is {shown}; allowed: at most 1");
         }
+    }
+
+    private static TaskStateOptions ReadIntervals(SectionReader section, TaskStateOptions tasks)
+    {
+        foreach (var ratio in EmulationSettings.InFiles.Where(setting => setting.EndsTasks))
+        {
+            var fallback = tasks.FindInterval(ratio.Name);
+            if (section.Read(ratio.IntervalKey, fallback, ServiceInterval) is { } interval)
+            {
+                tasks = tasks.WithInterval(ratio.Name, interval);
+            }
+        }
+
+        return tasks;
     }
 
     private static AgentEmulationOptions ReadAgent(SectionReader section, EmulationValues values)

@@ -80,6 +80,11 @@ internal sealed record Settings
     /// <value>Default null: no file.</value>
     public Func<LoadedConfiguration>? Read { get; init; }
 
+    /// <summary>Loads what the same command would start with if the file had this content.
+    /// </summary>
+    /// <value>Default null: no file.</value>
+    public Func<byte[], LoadedConfiguration>? ReadDraft { get; init; }
+
     public LogSettings Log { get; init; } = new();
 
     public ConsoleSettings Console { get; init; } = new();

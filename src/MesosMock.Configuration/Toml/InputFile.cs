@@ -14,16 +14,11 @@ internal static class InputFile
     // A pipe is empty after the first read, so its content is kept for the later ones.
     private static readonly ConcurrentDictionary<string, byte[]> Pipes = new();
 
-    /// <summary>Whether a path names an input that the process has inherited, as a shell's
-    /// <c>&lt;(…)</c> does.</summary>
-    public static bool IsPipe(string path) =>
-        path == "/dev/stdin" || Path.GetDirectoryName(path) is "/dev/fd" or "/proc/self/fd";
-
     /// <summary>Reads a file up to a size.</summary>
     /// <exception cref="IOException">The file is too large, or cannot be read.</exception>
     public static byte[] Read(string path, int bytesMax = BytesMax)
     {
-        return IsPipe(path) ? Pipes.GetOrAdd(path, ReadFile) : ReadFile(path);
+        return StreamPaths.IsStream(path) ? Pipes.GetOrAdd(path, ReadFile) : ReadFile(path);
 
         byte[] ReadFile(string name)
         {

@@ -25,9 +25,10 @@ internal static class ChangedKeys
     private static readonly string[] TlsFiles =
         ["tls.cert_file", "tls.key_file", "tls.ca_file", "tls.ca_dir"];
 
-    // These settings are exported from the running cluster's options alone: a reload changes them,
-    // or other settings stand for them.
-    private static readonly string[] DecidedByOptions = ["emulation.", "mesos."];
+    // These settings are exported from the running cluster's options alone: a reload or an action
+    // changes them, or other settings stand for them.
+    private static readonly string[] DecidedByOptions =
+        ["emulation.", "mesos.", $"{FrameworkDesign.Table}."];
 
     /// <summary>Finds the settings that differ from their defaults. One that must not be exported
     /// to a scenario gets an empty value.</summary>

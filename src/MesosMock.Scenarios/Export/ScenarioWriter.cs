@@ -38,7 +38,9 @@ internal static class ScenarioWriter
                 Duration = played.Duration,
                 Framework = played.Framework,
             };
-            return (AddHead(text, source), Problem: "");
+            return ReadBack.FindProblem(Read(source, body).Problems) is { } cause
+                ? Refuse(cause)
+                : (AddHead(text, source), Problem: "");
         }
 
         var story = source.View.Stories.FirstOrDefault(known => known.Sequence == number);
@@ -46,6 +48,10 @@ internal static class ScenarioWriter
             ? (Scenario: null, Problem: $"there is no story {number}")
             : Write(source, ExportScope.Of(story, source.View), StoryChoice.Of(story).Title);
     }
+
+    /// <param name="cause">What <see cref="ReadBack"/> has found.</param>
+    public static (ScenarioText? Scenario, string Problem) Refuse(string cause) =>
+        (Scenario: null, Problem: $"this cannot be exported: {cause}");
 
     /// <summary>The scenario file's seed line. TOML integers are signed, so the seed's highest bit
     /// is dropped.</summary>
@@ -119,6 +125,7 @@ internal static class ScenarioWriter
             .Concat(omissions.Select(omission => omission.Note));
         var writer = new ScenarioSteps(steps, bugs, repeated, start, view) { IsIdle = run.IsIdle };
         var pauses = start.Time + steps.RealTime + bugs.RealTime + writer.WaitsAfterHarm;
+        var options = WithRunTimes(repeated.Options, start, view);
         string[] lines =
         [
             .. notes.Select(Comment),
@@ -131,7 +138,7 @@ internal static class ScenarioWriter
             "]",
             .. ToldTable.FailedLinesOf(steps, scope, view),
             .. ToldTable.LinesOf(steps, scope, view),
-            .. ClusterTables.LinesOf(view, WithRunTimes(repeated.Options, start, view)),
+            .. ClusterTables.LinesOf(view, options),
         ];
         var noun = isMarked ? "marked action" : "action";
         var what = count == 0 ? "a run without actions" : Counts.Of(count, noun);
@@ -144,8 +151,33 @@ internal static class ScenarioWriter
             Framework = scope.Tested.StatedName,
             Duration = Durations.Max(duration, TimeUntil(repeated.AwaitedFault, view)),
         };
-        return (AddHead(text, source), Problem: "");
+        return Settle(text, options, source);
     }
+
+    private static (ScenarioText? Scenario, string Problem) Settle(
+        ScenarioText bare, ClusterOptions options, ScenarioSource source)
+    {
+        // In a scenario tasks keep running, a recovery has a limit, and a ratio sends the states
+        // of Mesos. The step for a failure with another state says so itself.
+        var meant = options.KeepingTasksRunning() with
+        {
+            Design = options.Design.WithTimeLimit(),
+            TaskState = options.TaskState with { FollowCapabilities = true },
+        };
+        var body = bare.Text;
+        return ReadBack.Settle(ref body, [ClusterTables.Root], meant, Load) is { } cause
+            ? Refuse(cause)
+            : (AddHead(bare with { Text = body }, source), Problem: "");
+
+        (ClusterOptions?, IReadOnlyList<string>) Load(string text)
+        {
+            var loaded = Read(source, text);
+            return (loaded.Scenario?.Server.Cluster, loaded.Problems);
+        }
+    }
+
+    private static LoadedScenario Read(ScenarioSource source, string body) => ScenarioReader.Read(
+        source.Path is "" ? "scenario" : source.Path, body, ScenarioOverrides.None);
 
     /// <summary>The real time until the last step. A job comes as late as it did in the run.
     /// </summary>

@@ -61,7 +61,39 @@ internal sealed class TalkWriter
             "]",
         ];
         var text = string.Join('\n', lines) + "\n";
-        return (new(text, $"a talk of {Counts.Of(count, "step")}", runLine), Problem: "");
+        return writer.FindReadBackProblem(source.Path, text) is { } cause
+            ? Refuse(cause)
+            : (new(text, $"a talk of {Counts.Of(count, "step")}", runLine), Problem: "");
+    }
+
+    private string? FindReadBackProblem(string path, string text)
+    {
+        // The console has shown these panes and bugs, so they exist.
+        var shown = _rows.ConvertAll(row => row.Shown);
+        var panes = shown.Select(step => step.Pane).OfType<string>();
+        var names = new TalkNames(
+            Panes: [.. panes.Select(pane => TalkStep.NameOfPane(pane).ToLowerInvariant())],
+            Bugs: [.. shown.Select(step => step.Bug).OfType<string>()]);
+        var loaded = TalkReader.Read(path, text, names);
+        if (loaded.Script is not { Steps: var steps })
+        {
+            return ReadBack.FindProblem(loaded.Problems);
+        }
+
+        var actions = _rows.Count(row => row.Line is not null);
+        return ReadBack.FindDifference(
+            MeaningOf(shown, actions), MeaningOf(steps, steps.Sum(step => step.Actions.Count)));
+
+        static Dictionary<string, string> MeaningOf(IEnumerable<TalkStep> all, int count) => new()
+        {
+            ["the number of actions"] = $"{count}",
+            [ShownKeys.Say] = List(all.Select(step => step.Say)),
+            [ShownKeys.Pane] = List(all.Select(step => step.Pane)),
+            [ShownKeys.Bug] = List(all.Select(step => step.Bug)),
+        };
+
+        static string List(IEnumerable<string?> texts) =>
+            $"[{string.Join(", ", texts.OfType<string>().Select(Quote))}]";
     }
 
     private void Add(DoneAction action)

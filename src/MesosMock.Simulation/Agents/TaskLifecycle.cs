@@ -53,7 +53,6 @@ internal sealed class TaskLifecycle(Simulator simulator)
             return;
         }
 
-        simulator.SettingOverrides.OnTask(task);
         var refusal = simulator.RealTasks?.Admit(task);
         if (task.Executor is { } executor)
         {
@@ -526,21 +525,20 @@ internal sealed class TaskLifecycle(Simulator simulator)
     }
 
     /// <summary>Reports the end of a real task. One that finishes before its run time is over gets
-    /// its draw now. Only a failure applies: a task that was lost might have to run on.</summary>
+    /// its draw now.</summary>
     private void FinishReal(ClusterTask task, TaskStatusInfo status)
     {
         var hasFinished = status.State == TaskState.Finished && task.Kill is null;
         if (hasFinished)
         {
             task.HasFinishedByItself = true;
-            simulator.SettingOverrides.OnTask(task);
             simulator.Observers.OnFinishedByItself(task);
         }
 
         var awaitsDraw = task is { Stage: TaskStage.Running, StageTimer.IsWaiting: true };
         var draw = Draw(task, "end");
         var end = task.Plan?.Choose(draw) ?? TaskOutcomes.Choose(draw, Ratios);
-        if (hasFinished && awaitsDraw && end == TaskState.Failed)
+        if (hasFinished && awaitsDraw && end != TaskState.Finished)
         {
             EndByDraw(task);
         }

@@ -80,6 +80,22 @@ public sealed record TaskStateOptions
         RatioTaskFailed + RatioTaskDropped + RatioTaskLost
         + RatioTaskGone + RatioTaskGoneByOperator + RatioTaskUnreachable;
 
+    /// <summary>How often the ratios hit the running services; null if none states that.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal ServiceIntervals? Intervals { get; init; }
+
+    /// <returns>Null if no interval is stated for the ratio.</returns>
+    internal TimeSpan? FindInterval(string ratio) =>
+        Intervals?.ByRatio.TryGetValue(ratio, out var interval) is true ? interval : null;
+
+    internal TaskStateOptions WithInterval(string ratio, TimeSpan interval)
+    {
+        var byRatio = Intervals?.ByRatio.ToDictionary() ?? [];
+        byRatio[ratio] = interval;
+        return this with { Intervals = new(byRatio) };
+    }
+
     /// <summary>Whether a ratio decides how a task's run time ends. That of TASK_DROPPED applies
     /// before a task starts.</summary>
     internal bool NeedsRunTimes() => EndRatioSum > RatioTaskDropped;

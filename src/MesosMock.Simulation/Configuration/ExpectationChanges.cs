@@ -73,8 +73,6 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
 
     public ClusterOptions ApplyTo(ClusterOptions options)
     {
-        // An export takes these keys from the options, where one may be unstated by now.
-        var paths = Values.Select(pair => $"{FrameworkDesign.Table}.{pair.Key}").ToList();
         var rules =
             RunTime is { } time ? RunTimes.With(options.TaskRules, time) : options.TaskRules;
 
@@ -83,7 +81,6 @@ internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, st
             Changes = this,
             Design = ApplyTo(options.Design),
             TaskRules = ListNamedRunTimes().Aggregate(rules, (known, one) => one.AddTo(known)),
-            ChangedKeys = options.ChangedKeys?.Where(key => !paths.Contains(key.Key)).ToList(),
         };
     }
 

@@ -89,7 +89,9 @@ internal sealed record NamedRunTime(string Pattern, DurationDistribution Time)
     /// <summary>Precedes the pattern in the name of the key.</summary>
     public const string Prefix = $"{RunTimes.Key}.";
 
-    public string Match => $"task(name={Pattern})";
+    private const string MatchStart = "task(name=";
+
+    public string Match => $"{MatchStart}{Pattern})";
 
     /// <returns>Null for another key.</returns>
     public static string? FindPattern(string key) =>
@@ -116,6 +118,18 @@ internal sealed record NamedRunTime(string Pattern, DurationDistribution Time)
         var own = rules.FirstOrDefault(rule => rule.Match == Match) ?? new() { Match = Match };
 
         return [own with { RunFor = Time }, .. rules.Where(rule => rule.Match != Match)];
+    }
+
+    /// <summary>Whether a selector may match one of these tasks. Only names that begin differently
+    /// rule that out.</summary>
+    public bool MayOverlap(string match)
+    {
+        var isOfNames = match.StartsWith(MatchStart, StringComparison.Ordinal)
+            && match.EndsWith(')')
+            && match[MatchStart.Length..^1].All(IsPlain);
+        return !isOfNames || Pattern.Zip(match[MatchStart.Length..^1])
+            .TakeWhile(pair => pair is not (('*' or '?', _) or (_, '*' or '?')))
+            .All(pair => pair.First == pair.Second);
     }
 
     private static bool IsPlain(char letter) =>

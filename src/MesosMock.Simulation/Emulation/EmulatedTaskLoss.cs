@@ -68,8 +68,9 @@ internal sealed class EmulatedTaskLoss(Simulator simulator)
 
     private bool IsDrawnToRecover(ClusterTask task)
     {
+        // A real task whose process has ended cannot run on.
         var draw = simulator.Random.Uniform("lost_recovered", task.Subject, task.IdUse);
-        return draw < simulator.Ratios.RatioTaskLostRecovered;
+        return !task.HasFinishedByItself && draw < simulator.Ratios.RatioTaskLostRecovered;
     }
 
     private void LoseTemporarily(ClusterTask task, TaskStatusInfo status)

@@ -40,6 +40,11 @@ internal sealed record EmulationSetting(
         _ => $"emulation.task_state.{ConfigurationName}",
     };
 
+    /// <summary>The key of a ratio of tasks that says how often it hits the services.</summary>
+    public string IntervalKey => $"every_{Name}";
+
+    public string FullIntervalKey => $"emulation.task_state.{IntervalKey}";
+
     public bool IsOfAgents => Table == EmulationTable.Agent;
 
     public bool IsOfResources => Table == EmulationTable.Resources;

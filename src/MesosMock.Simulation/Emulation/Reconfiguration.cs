@@ -38,7 +38,7 @@ internal static class Reconfiguration
             }
         }
 
-        simulator.SettingOverrides.OnRunTimesChanged();
+        simulator.SettingOverrides.ScheduleServiceDraws();
     }
 
     /// <summary>Reloading the configuration starts and stops no background framework. The file's

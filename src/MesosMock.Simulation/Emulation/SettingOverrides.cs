@@ -11,7 +11,6 @@ internal sealed class SettingOverrides(Simulator simulator)
     private readonly List<ServiceDraws> _serviceDraws = [];
     private readonly HashSet<string> _everSet = [];
     private bool _hasSavedServices;
-    private bool _hasJobs;
 
     public SettingEntries Entries { get; } = new(simulator);
 
@@ -29,8 +28,9 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// <summary>The settings to save: the basic ones, and the others if an action has set them. A
     /// value that follows from other keys, such as the detection time, stays out of the file.
     /// </summary>
-    public IEnumerable<EmulationSetting> ToSave => EmulationSettings.Basic
-        .Union(EmulationSettings.All.Where(key => _everSet.Contains(key.Name)));
+    public IEnumerable<SavedRatio> ToSave => EmulationSettings.Basic
+        .Union(EmulationSettings.All.Where(key => _everSet.Contains(key.Name)))
+        .Select(key => new SavedRatio(key.FullKey, key.Read(Lasting), IntervalToSave(key)));
 
     /// <summary>The settings whose present value ends by itself.</summary>
     public IEnumerable<TemporaryRatio> Temporaries
@@ -54,8 +54,8 @@ internal sealed class SettingOverrides(Simulator simulator)
     public IEnumerable<ServiceRatio> ServiceRatios => TaskRatios.Select(key => new ServiceRatio(
         key.Name,
         ActiveIntervalOf(key),
-        Resolve(GivenIntervalOf(key)),
-        UsualInterval));
+        Resolve(key, GivenIntervalOf(key)),
+        Resolve(key, given: null)));
 
     private static IEnumerable<EmulationSetting> TaskRatios =>
         EmulationSettings.All.Where(key => key.EndsTasks);
@@ -80,7 +80,7 @@ internal sealed class SettingOverrides(Simulator simulator)
         var isOfAction = given is not null
             || Entries.FindNewest(key) is { Until: not null }
             || key.Read(Lasting) != key.Read(_configured);
-        return isOfAction ? Resolve(given) : ConfiguredIntervalOf(key);
+        return isOfAction ? Resolve(key, given) : ConfiguredIntervalOf(key);
     }
 
     /// <summary>The interval that an action has given a ratio's present value; null for none.
@@ -91,10 +91,10 @@ internal sealed class SettingOverrides(Simulator simulator)
     /// </summary>
     public TimeSpan? LastingIntervalOf(EmulationSetting key) => Entries.FindLasting(key)?.Interval;
 
-    /// <summary>A file cannot give an interval, so its ratio hits services only where it would have
-    /// no effect otherwise. That of TASK_DROPPED hits the launches of services, too.</summary>
+    /// <summary>How often a ratio of the configuration hits services; null if it spares them.
+    /// </summary>
     public TimeSpan? ConfiguredIntervalOf(EmulationSetting key) =>
-        _hasJobs || key.Name == "task_dropped" ? null : UsualInterval;
+        HitsOnlyLaunchesInFile(key) ? null : Resolve(key, given: null);
 
     /// <summary>The settings, and the permanent ones, if some entries ended now.</summary>
     public (EmulationValues Active, EmulationValues Lasting) Without(List<SettingEntry> ended) => (
@@ -120,23 +120,6 @@ internal sealed class SettingOverrides(Simulator simulator)
             _hasSavedServices = true;
             ScheduleServiceDraws();
         }
-    }
-
-    /// <summary>A task is launched, or a real one has finished by itself.</summary>
-    public void OnTask(ClusterTask task)
-    {
-        if (!_hasJobs && IsJobOfRatios(task))
-        {
-            _hasJobs = true;
-            ScheduleServiceDraws();
-        }
-    }
-
-    /// <summary>From now on only the jobs count that have not ended.</summary>
-    public void OnRunTimesChanged()
-    {
-        ForgetEndedJobs();
-        ScheduleServiceDraws();
     }
 
     /// <summary>Starts and stops the draws for services, as the ratios and the tasks need
@@ -207,10 +190,12 @@ internal sealed class SettingOverrides(Simulator simulator)
     public void Configure(EmulationValues configured)
     {
         var changed = EmulationSettings.All
-            .Where(key => key.Read(configured) != key.Read(_configured));
+            .Where(key => key.Read(configured) != key.Read(_configured)
+                || configured.Tasks.FindInterval(key.Name) != StatedIntervalOf(key));
         foreach (var key in changed)
         {
-            if (key.Read(configured) == key.Read(Lasting))
+            var interval = configured.Tasks.FindInterval(key.Name);
+            if (key.Read(configured) == key.Read(Lasting) && interval == IntervalToSave(key))
             {
                 // The value was saved, and its undo must still return to the one before.
                 Entries.AddOldest(new(key, key.Read(_configured)));
@@ -219,11 +204,6 @@ internal sealed class SettingOverrides(Simulator simulator)
             {
                 Entries.RemoveAll(key, _ => true);
             }
-        }
-
-        if (configured.Tasks != _configured.Tasks)
-        {
-            ForgetEndedJobs();
         }
 
         _configured = configured;
@@ -305,13 +285,24 @@ internal sealed class SettingOverrides(Simulator simulator)
         }
     }
 
-    private bool IsJobOfRatios(ClusterTask task) => !task.Framework.IsPhantom
-        && task.Plan?.Ends is null
-        && (task.HasFinishedByItself || !task.KeepsRunning(simulator));
+    private TimeSpan? StatedIntervalOf(EmulationSetting key) =>
+        _configured.Tasks.FindInterval(key.Name);
 
-    private void ForgetEndedJobs() => _hasJobs = simulator.FrameworkTable.Known
-        .SelectMany(framework => framework.Tasks)
-        .Any(task => !ForcedStates.IsOver(task) && IsJobOfRatios(task));
+    /// <summary>The ratio of TASK_DROPPED hits the launches of services anyway, so in a file it
+    /// hits the running ones only with an interval.</summary>
+    private bool HitsOnlyLaunchesInFile(EmulationSetting key) =>
+        key.Name == "task_dropped" && StatedIntervalOf(key) is null;
+
+    /// <summary>The interval that a file must state for the permanent value to hit services as it
+    /// does now; null for none.</summary>
+    private TimeSpan? IntervalToSave(EmulationSetting key)
+    {
+        var hitsMoreThanInFile = HitsOnlyLaunchesInFile(key)
+            && key.Share(Lasting) > 0
+            && key.Read(Lasting) != key.Read(_configured);
+        var otherwise = hitsMoreThanInFile ? UsualInterval : StatedIntervalOf(key);
+        return LastingIntervalOf(key) ?? otherwise;
+    }
 
     private bool IsSetForServices(EmulationSetting key)
     {
@@ -322,11 +313,14 @@ internal sealed class SettingOverrides(Simulator simulator)
 
         var given = LastingIntervalOf(key);
         var isOfAction = given is not null || key.Share(Lasting) > key.Share(_configured);
-        return isOfAction && Resolve(given) is not null;
+        return isOfAction && Resolve(key, given) is not null;
     }
 
-    private TimeSpan? Resolve(TimeSpan? given) =>
-        given == Emulation.ServiceDraws.Never ? null : given ?? UsualInterval;
+    private TimeSpan? Resolve(EmulationSetting key, TimeSpan? given)
+    {
+        var interval = given ?? StatedIntervalOf(key) ?? UsualInterval;
+        return interval == Emulation.ServiceDraws.Never ? null : interval;
+    }
 
     /// <summary>A temporary ratio that would be over before its next draw draws at once.</summary>
     private void EnsureDraws(IReadOnlyList<SettingValue> changes, Instant until)

@@ -48,8 +48,8 @@ internal abstract record RatioValue
 /// <param name="Key">The setting's full key, such as
 /// <c>emulation.task_state.ratio_task_failed</c>.</param>
 /// <param name="Value">The value.</param>
-/// <param name="Default">The value if the file does not have the key.</param>
-internal sealed record SavedRatio(string Key, RatioValue Value, RatioValue Default);
+/// <param name="Interval">How often a ratio hits services; null for as usual.</param>
+internal sealed record SavedRatio(string Key, RatioValue Value, TimeSpan? Interval);
 
 /// <summary>A temporary setting.</summary>
 /// <param name="Name">The setting's name in actions, such as <c>task_failed</c>.</param>

@@ -159,7 +159,7 @@ internal static class CommandLineProgram
             var runner = result.GetValue(production) ? ProductionDemo.RunAsync : context.Run;
             return RunAsync(options, result, Prepare, context with { Run = runner }, token);
 
-            Settings Prepare(Settings settings) => DemoCluster.Prepare(settings with
+            Settings Prepare(Settings settings, bool isStart) => DemoCluster.Prepare(settings with
             {
                 IsLargeDemo = result.GetValue(large),
                 DemoBug = DemoBugs.NameOf(bug),
@@ -192,19 +192,19 @@ internal static class CommandLineProgram
             return Task.FromResult(ExitCodes.Usage);
         }
 
-        // Only the file at the start decides, so that saving a ratio ends no service.
-        bool? keepsTasks = null;
+        // A reload keeps what the file at the start has decided, so that a ratio ends no service.
+        bool? keptAtStart = null;
         return RunAsync(options, result, Prepare, context, cancellationToken);
 
-        Settings Prepare(Settings settings)
+        Settings Prepare(Settings settings, bool isStart)
         {
-            keepsTasks ??=
-                command is not null && FrameworkCommand.KeepsTasksRunning(settings.Cluster);
+            var keeps = command is not null && FrameworkCommand.KeepsTasksRunning(settings.Cluster);
+            keptAtStart ??= keeps;
+            keeps = isStart ? keeps : keptAtStart.Value;
             return settings with
             {
                 Framework = command,
-                Cluster =
-                    keepsTasks.Value ? settings.Cluster.KeepingTasksRunning() : settings.Cluster,
+                Cluster = keeps ? settings.Cluster.KeepingTasksRunning() : settings.Cluster,
                 FrameworkFlags = flags,
                 FrameworkVariables = supervisor.VariablesOf(result),
             };
@@ -214,11 +214,11 @@ internal static class CommandLineProgram
     private static Task<int> RunAsync(
         RunOptions options,
         ParseResult result,
-        Func<Settings, Settings> prepare,
+        Func<Settings, bool, Settings> prepare,
         CommandContext context,
         CancellationToken cancellationToken)
     {
-        var loaded = Load();
+        var loaded = Load(draft: null, isStart: true);
 
         // This is no part of Load, since a reload must not depend on the outputs of its own run.
         if (loaded.Settings is { } valid
@@ -234,17 +234,22 @@ internal static class CommandLineProgram
             return Task.FromResult(ExitCodes.Usage);
         }
 
-        return context.Run(
-            settings with { Rows = loaded.Rows, Warnings = loaded.Warnings, Read = Load },
-            cancellationToken);
-
-        LoadedConfiguration Load()
+        settings = settings with
         {
-            var current = options.Load(result);
+            Rows = loaded.Rows,
+            Warnings = loaded.Warnings,
+            Read = () => Load(draft: null, isStart: false),
+            ReadDraft = draft => Load(draft, isStart: true),
+        };
+        return context.Run(settings, cancellationToken);
+
+        LoadedConfiguration Load(byte[]? draft, bool isStart)
+        {
+            var current = options.Load(result, draft: draft);
             if (current.Settings is not null)
             {
                 var server = current.Settings.Server;
-                var prepared = prepare(current.Settings with { Rows = current.Rows });
+                var prepared = prepare(current.Settings with { Rows = current.Rows }, isStart);
                 var zooKeeper = server.ZooKeeperFile ?? server.ZooKeeper;
                 var rerun = PrintedOptions.OfExport(result, zooKeeper, prepared.Framework);
                 var cluster = PrintedOptions.OfCluster(result);

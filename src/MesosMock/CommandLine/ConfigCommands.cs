@@ -83,9 +83,37 @@ internal static class ConfigCommands
         }
 
         WriteLines(context.Error, state.Notes.Lines.Select(line => $"{file}: {line}"));
-        return Write(context, path, ImportedConfiguration.Write(state, file));
+        var text = ImportedConfiguration.Write(state, file);
+        if (FindReadBackProblem(state, text) is { } cause)
+        {
+            WriteLines(context.Error, [$"{file}: no configuration is written: {cause}"]);
+            return ExitCodes.Usage;
+        }
+
+        return Write(context, path, text);
 
         Stream Open() => file == "-" ? context.OpenInput() : File.OpenRead(file);
+    }
+
+    private static string? FindReadBackProblem(SavedState state, string text)
+    {
+        var loaded = ConfigurationLoader.Read("config", Encoding.UTF8.GetBytes(text), flags: []);
+        return loaded.Settings?.Cluster.Agents is { } read
+            ? ReadBack.FindDifference(MeaningOf(AgentGroups.Of(state.Agents)), MeaningOf(read))
+            : ReadBack.FindProblem(loaded.Problems);
+
+        // A long list of names or addresses is written on several lines. As in Mesos, an agent
+        // gets the default amount of a resource that its text does not name.
+        static Dictionary<string, string> MeaningOf(IEnumerable<AgentGroupOptions> groups) => new(
+            from one in groups.Index()
+            let unfolded = one.Item with
+            {
+                Hostname = string.Join(' ', AgentTexts.Split(one.Item.Hostname)),
+                AdvertiseIp = string.Join(' ', AgentTexts.Split(one.Item.AdvertiseIp ?? "")),
+                Resources = ResourceText.Complete(one.Item.Resources),
+            }
+            from key in AgentGroupReader.SavedKeysOf(unfolded)
+            select KeyValuePair.Create($"agents[{one.Index}].{key.Key}", key.Value));
     }
 
     private static int Write(CommandContext context, string path, string text)

@@ -30,6 +30,12 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
         {
             try
             {
+                var loaded = ScenarioReader.Read($"burst-{burst}", text, ScenarioOverrides.None);
+                if (ReadBack.FindProblem(loaded.Problems) is { } cause)
+                {
+                    throw new IOException(cause);
+                }
+
                 var content = Encoding.UTF8.GetBytes(text);
                 var path = FindUnchanged(burst);
                 if (path is null)

@@ -279,7 +279,14 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
             return false;
         }
 
-        var bytes = TextFile.Encode(baseline.WriteInto(TextFile.Decode(before)), before);
+        var text = baseline.WriteInto(TextFile.Decode(before));
+        if (baseline.FindReadBackProblem(path, text) is { } cause)
+        {
+            ConfigCommands.WriteLines(context.Error, [$"{path}: is not written: {cause}"]);
+            return false;
+        }
+
+        var bytes = TextFile.Encode(text, before);
         var kind = OutputKind.Unchanged(before);
         if (UserFile.WriteReport(path, kind, file => file.Write(bytes)) is { } problem)
         {

@@ -145,8 +145,9 @@ internal sealed class RunOptions(Func<byte[]> readInput)
     /// <summary>Loads the configuration for the options.</summary>
     /// <param name="result">The parsed command line, without errors.</param>
     /// <param name="path">The file to use if no option names one.</param>
+    /// <param name="draft">Stands for the file's content; null to read the file.</param>
     /// <returns>The settings, or all problems.</returns>
-    public LoadedConfiguration Load(ParseResult result, string? path = null)
+    public LoadedConfiguration Load(ParseResult result, string? path = null, byte[]? draft = null)
     {
         path ??= result.GetValue(_cluster.Config);
         var flags = ReadOverrides(result);
@@ -160,7 +161,7 @@ internal sealed class RunOptions(Func<byte[]> readInput)
 
         var loaded = _masterFlags.Load(result, fallbacks => scenario is { Length: > 0 }
             ? TestConfiguration.LoadScenario(scenario, [.. flags, .. fallbacks])
-            : LoadFromSources(path, flags, state, fallbacks));
+            : LoadFromSources(path, draft, flags, state, fallbacks));
         loaded = _console.Complete(loaded, result);
         if (stateProblem is not null)
         {
@@ -292,14 +293,14 @@ internal sealed class RunOptions(Func<byte[]> readInput)
 
     private LoadedConfiguration LoadFromSources(
         string? path,
+        byte[]? draft,
         IReadOnlyList<FlagValue> flags,
         SavedState? state,
         IReadOnlyList<FlagValue> fallbacks)
     {
         if (state is null)
         {
-            FlagValue[] all = [.. flags, .. fallbacks];
-            return KeyLines.Check(ConfigurationLoader.Load(path, all, agents: null, readInput));
+            return LoadFile([.. flags, .. fallbacks], groups: null);
         }
 
         var keys = ImportedConfiguration.KeysOf(state).Select(key =>
@@ -309,7 +310,7 @@ internal sealed class RunOptions(Func<byte[]> readInput)
             });
         FlagValue[] values = [.. flags, .. keys, .. fallbacks];
         var agents = AgentGroups.Of(state.Agents, withIds: state.KeepsIds);
-        var loaded = KeyLines.Check(ConfigurationLoader.Load(path, values, agents, readInput));
+        var loaded = LoadFile(values, agents);
         var notes = state.Notes.Lines.Select(line => $"{StateOption.Name}: {line}");
         var settings = loaded.Settings;
         if (settings is not null)
@@ -319,6 +320,11 @@ internal sealed class RunOptions(Func<byte[]> readInput)
         }
 
         return loaded with { Warnings = [.. loaded.Warnings, .. notes], Settings = settings };
+
+        LoadedConfiguration LoadFile(FlagValue[] all, IReadOnlyList<AgentGroupOptions>? groups) =>
+            KeyLines.Check(draft is null
+                ? ConfigurationLoader.Load(path, all, groups, readInput)
+                : ConfigurationLoader.Read(path, draft, all, groups));
     }
 
     /// <summary>An option that stands for a key of the configuration file.</summary>

@@ -13,7 +13,7 @@ internal sealed class SavedInput(CommandContext context)
     /// <param name="folder">The folder for a copy.</param>
     /// <returns>The path itself, or a copy if it stands for standard input or a pipe.</returns>
     public string Keep(string path, string folder) =>
-        path == ConfigurationLoader.Input || InputFile.IsPipe(path)
+        path == ConfigurationLoader.Input || StreamPaths.IsStream(path)
             ? _copies.GetOrAdd(path, Save, folder)
             : path;
 

@@ -127,7 +127,7 @@ internal static class RunCommand
         using var loggers = LoggerFactoryBuilder.Create(settings.Log, level, sink, keeper.Failures);
         SocketThreads.UseInlineCompletions();
         var time = TimeProvider.System;
-        var saved = settings.File is { } path ? new SavedSettings(path) : null;
+        var saved = SavedSettings.Of(settings);
         var start = time.GetTimestamp();
         using var folder = new PrivateFolder();
         var asked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

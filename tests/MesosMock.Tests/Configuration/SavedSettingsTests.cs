@@ -70,12 +70,11 @@ public sealed class SavedSettingsTests
     [Theory]
     [InlineData("emulation = 1\n")]
     [InlineData($"[{Key}]\n")]
-    public void Saving_ratios_fails_if_the_config_file_has_no_place_to_insert_the_setting(
-        string text)
+    public void Saving_ratios_fails_if_the_config_file_has_no_place_for_the_setting(string text)
     {
         var error = Assert.Throws<IOException>(() => Save(text, 0.5));
 
-        Assert.EndsWith($"there is no place for {Key}; nothing is saved", error.Message);
+        Assert.Matches("emulation.*; allowed: .*; nothing is saved$", error.Message);
     }
 
     [Fact]
@@ -137,6 +136,22 @@ public sealed class SavedSettingsTests
         Assert.Equal(Text, File.ReadAllText(file.Path));
     }
 
+    [Theory]
+    [InlineData("task(name=b-*)", true)]
+    [InlineData("task(name=a-1*)", false)]
+    [InlineData("framework(web)", false)]
+    public void A_run_time_is_not_saved_behind_a_rule_that_may_take_its_tasks(
+        string earlier, bool isSaved)
+    {
+        var text = $"[[task_rule]]\nmatch = '{earlier}'\nrun_for = '1s'\n"
+            + "[[task_rule]]\nmatch = 'task(name=a-*)'\nrun_for = '2s'\n";
+        using var file = new TemporaryFile(text);
+
+        var error = Record.Exception(() => SaveExpectation(file.Path, "run_for.a-*=5s"));
+
+        Assert.Equal((isSaved, isSaved), (error is null, File.ReadAllText(file.Path) != text));
+    }
+
     private static void SaveExpectation(string path, string values)
     {
         var cluster = new TestCluster();
@@ -155,5 +170,5 @@ public sealed class SavedSettingsTests
     }
 
     private static void SaveShare(string path, double share) => new SavedSettings(path).Save(
-        [new(Key, new RatioValue.Share(share), new RatioValue.Share(0))]);
+        [new(Key, new RatioValue.Share(share), Interval: null)]);
 }

@@ -59,9 +59,9 @@ public sealed class EmulationConsoleTests
             + "resources_interval=2s resources_return=3s competitors=2 competitor_cpus=0.5");
         var overrides = cluster.Simulator.SettingOverrides;
         var path = Path.GetTempFileName();
+        File.WriteAllText(path, "mesos.capacity = 'finite'\n");
 
-        new SavedSettings(path).Save([.. overrides.ToSave.Select(key => new SavedRatio(
-            key.FullKey, key.Read(overrides.Lasting), key.Read(EmulationValues.Defaults)))]);
+        new SavedSettings(path).Save([.. overrides.ToSave]);
         var loaded = ConfigurationLoader.Load(path, []);
         File.Delete(path);
 

@@ -37,21 +37,19 @@ public sealed class ServiceRatioTests
     }
 
     [Fact]
-    public void The_value_of_the_file_typed_again_hits_the_services_beside_jobs()
+    public void The_file_s_ratio_of_TASK_DROPPED_typed_again_hits_the_running_services()
     {
-        var runTime = DurationDistribution.Constant(TimeSpan.FromMinutes(5));
         var cluster = TestCluster.Options(3).KeepingTasksRunning();
         var configured = cluster with
         {
-            TaskState = cluster.TaskState with { RatioTaskFailed = 1 },
-            TaskRules = [new() { Match = "task(work-0)", RunFor = runTime }, .. cluster.TaskRules],
+            TaskState = cluster.TaskState with { RatioTaskDropped = 0.5 },
         };
         var console = new PlayedConsole(
             run: new(new(Bug.None), new MasterServerOptions { Cluster = configured }));
 
-        console.Press("6 Enter 1 0 0 Enter").Wait(5);
+        console.Press("6 Down Enter 5 0 Enter").Wait(5);
 
-        Assert.Equal("ratio set task_failed=1 --every 10s", console.Lines[^1]);
+        Assert.Equal("ratio set task_dropped=0.5 --every 10s", console.Lines[^1]);
         Assert.NotEqual(0, console.Run.Stories[^1].TasksHit);
     }
 

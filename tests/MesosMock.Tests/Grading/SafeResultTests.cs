@@ -29,16 +29,18 @@ public sealed class SafeResultTests : IDisposable
         File.WriteAllText(_folder.PathOf("burst-4.toml"), "older");
         var files = new FindingFolder(_folder.Path, TextWriter.Null);
 
-        File.WriteAllText(files.Write(4, "long")!, "edited");
+        File.WriteAllText(files.Write(4, Named("long"))!, "edited");
         files.Delete(4);
-        files.Write(4, "shorter");
-        files.Write(4, "shortest");
-        files.Write(5, "does not repeat");
+        files.Write(4, Named("shorter"));
+        files.Write(4, Named("shortest"));
+        files.Write(5, Named("does not repeat"));
         files.Delete(5);
 
         Assert.Equal(
-            ["edited", "older", "shortest"],
+            ["edited", "older", Named("shortest")],
             Directory.GetFiles(_folder.Path).Select(File.ReadAllText).Order());
+
+        static string Named(string name) => $"step = [{{ expect = 'steady' }}] # {name}";
     }
 
     [Fact]

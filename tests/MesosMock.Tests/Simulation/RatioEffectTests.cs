@@ -71,7 +71,7 @@ public sealed class RatioEffectTests
     }
 
     [Fact]
-    public void Beside_a_job_only_the_ratio_of_an_action_hits_services()
+    public void A_ratio_of_the_configuration_hits_services_beside_a_job()
     {
         var job = new TaskRuleOptions
         {
@@ -84,13 +84,30 @@ public sealed class RatioEffectTests
             TaskRules = [job, .. OfServices.TaskRules],
         };
         var cluster = Start(options, out var framework);
+
         cluster.Advance(60);
-        var ofConfiguration = Count(framework, TaskState.Failed);
 
-        cluster.Act("ratio set task_failed=0.9");
-        cluster.Advance(1);
+        Assert.Equal(Tasks, Count(framework, TaskState.Failed));
+    }
 
-        Assert.Equal((1, Tasks), (ofConfiguration, Count(framework, TaskState.Failed)));
+    [Theory]
+    [InlineData("", "", 4)]
+    [InlineData("every_task_failed = '20s'", "", 2)]
+    [InlineData("every_task_failed = 'never'", "", 0)]
+    [InlineData("every_task_failed = 'never'", "ratio set task_failed=0.9", 0)]
+    [InlineData("every_task_failed = 'never'", "ratio set task_failed=1 --every 5s", 4)]
+    public void The_interval_of_the_file_holds_unless_an_action_gives_one(
+        string key, string line, int hits)
+    {
+        using var file = new TemporaryFile(
+            $"like_mesos = true\n[emulation.task_state]\nratio_task_failed = 0.5\n{key}");
+        var tasks = ConfigurationLoader.Load(file.Path, []).Settings!.Cluster.TaskState;
+        var cluster = Start(OfServices with { TaskState = tasks }, out var framework);
+
+        cluster.Act(line is "" ? "agents add" : line);
+        cluster.Advance(35);
+
+        Assert.Equal(hits, Count(framework, TaskState.Failed));
     }
 
     [Fact]

@@ -52,14 +52,20 @@ public sealed class RealJobTests
     }
 
     [Theory]
-    [InlineData(0, TaskState.Finished)]
-    [InlineData(1, TaskState.Failed)]
-    internal void A_ratio_fails_a_real_job_at_its_end(int ratio, TaskState expected)
+    [InlineData("task_failed=0", TaskState.Finished)]
+    [InlineData("task_failed=1", TaskState.Failed)]
+    [InlineData("task_lost=1", TaskState.Lost)]
+    [InlineData("task_lost=1 task_lost_recovered=1", TaskState.Lost)]
+    [InlineData("task_gone=1", TaskState.Gone)]
+    [InlineData("task_gone_by_operator=1", TaskState.GoneByOperator)]
+    [InlineData("task_unreachable=1", TaskState.Unreachable)]
+    internal void A_ratio_fails_a_real_job_at_its_end(string ratios, TaskState expected)
     {
-        _cluster.Act($"ratio set task_failed={ratio}");
+        _cluster.Act($"ratio set {ratios}");
         Launch("job-1");
 
         End(process: 1, exitCode: 0);
+        _cluster.Advance(seconds: 30);
 
         Assert.Equal(expected, _framework.Updates.Last().State);
     }

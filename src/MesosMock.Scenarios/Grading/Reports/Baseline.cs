@@ -32,29 +32,20 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
             return None;
         }
 
-        var document = TomlDocument.Read(text);
-        var file = new FileProblems(path, document);
-        file.AddSyntaxErrors();
-        var root = new TableReader(file, document.Root, "");
-        root.RefuseOthersThan(
-            [.. CheckCatalogue.All.Select(check => check.Id), CheckIds.BaselineInFiles]);
-        var entries = new Dictionary<string, KnownFailure>();
-        foreach (var id in root.Keys)
-        {
-            if (root.Table(id) is not { } table)
-            {
-                continue;
-            }
+        return Read(path, text, problems);
+    }
 
-            var known = Read(new TableReader(file, table, $"{id}: "));
-            if (known is not null)
-            {
-                entries[CheckIds.Current(id)] = known;
-            }
-        }
+    /// <summary>Why a text does not list just these failures; null if it does.</summary>
+    public string? FindReadBackProblem(string path, string text)
+    {
+        List<string> problems = [];
+        var read = Read(path, text, problems);
+        return ReadBack.FindProblem(problems)
+            ?? ReadBack.FindDifference(MeaningOf(this), MeaningOf(read));
 
-        problems.AddRange(file.Problems);
-        return new(entries);
+        static Dictionary<string, string> MeaningOf(Baseline baseline) =>
+            baseline.Entries.ToDictionary(
+                entry => entry.Key, entry => $"{entry.Value.Verdict} ({entry.Value.Text})");
     }
 
     public bool Has(Check check) => Entries.ContainsKey(check.Id);
@@ -129,6 +120,33 @@ internal sealed record Baseline(IReadOnlyDictionary<string, KnownFailure> Entrie
         return document.Text + (lineEnd + entries).ReplaceLineEndings(newline);
 
         static string IdOf(Check check) => check.Id;
+    }
+
+    private static Baseline Read(string path, string text, List<string> problems)
+    {
+        var document = TomlDocument.Read(text);
+        var file = new FileProblems(path, document);
+        file.AddSyntaxErrors();
+        var root = new TableReader(file, document.Root, "");
+        root.RefuseOthersThan(
+            [.. CheckCatalogue.All.Select(check => check.Id), CheckIds.BaselineInFiles]);
+        var entries = new Dictionary<string, KnownFailure>();
+        foreach (var id in root.Keys)
+        {
+            if (root.Table(id) is not { } table)
+            {
+                continue;
+            }
+
+            var known = Read(new TableReader(file, table, $"{id}: "));
+            if (known is not null)
+            {
+                entries[CheckIds.Current(id)] = known;
+            }
+        }
+
+        problems.AddRange(file.Problems);
+        return new(entries);
     }
 
     /// <summary>Removes the comment that <see cref="WriteEntry"/> has put above an entry.</summary>

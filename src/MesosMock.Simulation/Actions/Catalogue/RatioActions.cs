@@ -24,7 +24,7 @@ internal static class RatioLines
         new(new ActionInfo(
             "ratio save",
             "save ratios",
-            "Writes the permanent values, and nothing else, into the configuration file.")
+            "Writes the permanent values and their intervals into the configuration file.")
         {
             Role = ActionRole.File,
             Danger = Danger.None,
@@ -74,12 +74,7 @@ internal static class RatioLines
 
     private static ActionOutcome Save(ActionContext context)
     {
-        var lasting = context.Simulator.SettingOverrides.Lasting;
-
-        // A key that the file lacks has its configured value, which like_mesos may have changed.
-        var configured = EmulationValues.Of(context.Simulator.Options);
-        var ratios = context.Simulator.SettingOverrides.ToSave
-            .Select(key => new SavedRatio(key.FullKey, key.Read(lasting), key.Read(configured)));
+        var ratios = context.Simulator.SettingOverrides.ToSave;
         var refusal = context.Simulator.Write(new Effect.SaveRatios([.. ratios]));
         return refusal ?? ActionOutcome.Done;
     }
@@ -90,8 +85,6 @@ internal sealed class SetRatios : ClusterAction
     private const string For = "for";
     private const string Then = "then";
     private const string Every = "every";
-
-    private static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
 
     public override ActionInfo Info { get; } = new(
         "ratio set",
@@ -330,7 +323,7 @@ internal sealed class SetRatios : ClusterAction
             return ActionRefusal.Invalid(reason.WithHint(", such as task_failed"));
         }
 
-        return every < IntervalMin
+        return every < ServiceIntervals.Min
             ? ActionRefusal.Invalid(ActionSentence.OfField(Every, " must be at least 1s"))
             : null;
     }

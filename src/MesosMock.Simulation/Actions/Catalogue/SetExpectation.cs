@@ -19,7 +19,7 @@ internal sealed class SetExpectation : ClusterAction
     public static PlainAction Save { get; } = new(new ActionInfo(
         SaveName,
         "save expectation",
-        $"Writes the values of {Name}, and nothing else, into the configuration file.")
+        $"Writes the values of {Name} into the configuration file.")
     {
         Role = ActionRole.File,
         Danger = Danger.None,

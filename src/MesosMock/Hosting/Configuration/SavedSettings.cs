@@ -1,13 +1,25 @@
 using System.Collections.Concurrent;
 using System.Globalization;
+using MesosMock.Simulation.Emulation;
 
 namespace MesosMock.Hosting;
 
-/// <summary>Saves what actions have changed to a configuration file, without other changes to it.
-/// </summary>
+/// <summary>Saves what actions have changed to a configuration file. It adds only the keys without
+/// which the file would mean something else.</summary>
 internal sealed class SavedSettings(string path)
 {
     private readonly ConcurrentDictionary<string, string> _saved = new(StringComparer.Ordinal);
+
+    /// <inheritdoc cref="Settings.ReadDraft" path="/summary"/>
+    public Func<byte[], LoadedConfiguration> Load { get; init; } =
+        bytes => ConfigurationLoader.Read(path, bytes, flags: []);
+
+    /// <summary>The values of the last <c>expect save</c>. No reload applies them.</summary>
+    public ExpectationChanges Expectation { get; private set; } = ExpectationChanges.None;
+
+    /// <returns>Null for a run without a file.</returns>
+    public static SavedSettings? Of(Settings settings) =>
+        settings is { File: { } file, ReadDraft: { } load } ? new(file) { Load = load } : null;
 
     /// <summary>Updates the configuration's rows with the values that this mock saved to the file,
     /// and forgets those values.</summary>
@@ -26,69 +38,143 @@ internal sealed class SavedSettings(string path)
 
     /// <summary>Writes the ratios, delays and switches that differ from the configuration
     /// file.</summary>
-    /// <exception cref="IOException">The file cannot be read or written.</exception>
+    /// <exception cref="IOException">The file cannot be read or written, or cannot have the values.
+    /// </exception>
     public void Save(IReadOnlyList<SavedRatio> ratios)
     {
-        var bytes = File.ReadAllBytes(path);
-        var document = ParseDocument(bytes);
-        var before = document.Text;
-        var saved = new List<KeyValuePair<string, string>>();
-        foreach (var (key, value, defaultValue) in ratios)
+        var file = ReadFile();
+        var document = file.Document;
+        var values = EmulationValues.Of(file.Cluster);
+        foreach (var (key, value, interval) in ratios)
         {
-            var written = document.Find(key.Split('.'));
-            var valueInFile = ReadValue(written, defaultValue) ?? defaultValue;
-            if (valueInFile != value)
+            var setting = EmulationSettings.All.First(known => known.FullKey == key);
+            if (setting.Read(values) != value)
             {
-                document = WithValue(document, key, TextOf(value, written));
-                var rowText = OptionTypes.Emulated(value).Format(value);
-                saved.Add(KeyValuePair.Create(key, rowText));
+                document = WithValue(document, key, TextOf(value, document.Find(key.Split('.'))));
+                values = setting.Write(values, value);
+            }
+
+            if (interval is { } every && values.Tasks.FindInterval(setting.Name) != every)
+            {
+                var text = EmulationReader.ServiceInterval.Format(every);
+                document = WithValue(document, setting.FullIntervalKey, text);
+                values = values with { Tasks = values.Tasks.WithInterval(setting.Name, every) };
             }
         }
 
-        Write(document, before, bytes, saved);
+        Write(file, document.Text, file.Cluster with
+        {
+            TaskState = values.Tasks,
+            Agent = values.Agents,
+            Resources = values.Resources,
+        });
     }
 
     /// <summary>Writes the values of <c>expect set</c>.</summary>
-    /// <exception cref="IOException">The file cannot be read or written.</exception>
+    /// <inheritdoc cref="Save" path="/exception"/>
     public void SaveExpectation(ExpectationChanges changes)
     {
-        var bytes = File.ReadAllBytes(path);
-        var document = ParseDocument(bytes);
+        var file = ReadFile();
+        var document = file.Document;
         if (changes.RunTime is not null && ExpectationToml.HasRuleForAll(document))
         {
             throw new IOException($"{path}: a [[task_rule]] for all tasks would override "
                 + $"{RunTimes.Key}; change that rule. Nothing is saved");
         }
 
-        var before = document.Text;
-        var saved = ExpectationToml.KeysOf(changes, document, RunTimes.Key);
-        foreach (var (key, value) in saved)
+        foreach (var (key, value) in ExpectationToml.KeysOf(changes, document, RunTimes.Key))
         {
             document = WithValue(document, key, value);
         }
 
-        Write(WithRules(document, changes), before, bytes, saved);
-    }
-
-    private void Write(
-        TomlDocument document,
-        string before,
-        byte[] bytes,
-        List<KeyValuePair<string, string>> saved)
-    {
-        if (document.Text != before)
+        // The flag overrides the saved run time for as long as the user gives it.
+        var meant = changes.ApplyTo(file.Cluster);
+        if (file.Rows.Any(row => row is { Path: RunTimes.Key, Source: RunTimes.Flag })
+            && RunTimes.Find(file.Cluster.TaskRules) is { } ofFlag)
         {
-            var edited = TextFile.Encode(document.Text, bytes);
-            var kind = OutputKind.Unchanged(bytes);
-            if (!UserFile.TryWrite(path, kind, file => file.Write(edited), out var cause))
-            {
-                throw new IOException($"{path} cannot be written: {cause}; nothing is saved");
-            }
+            meant = meant with { TaskRules = RunTimes.With(meant.TaskRules, ofFlag) };
         }
 
-        foreach (var (key, value) in saved)
+        Write(file, WithRules(document, changes).Text, meant);
+        Expectation = changes;
+    }
+
+    private PresentFile ReadFile()
+    {
+        // Opening a pipe would wait for a writer, and stop the cluster meanwhile.
+        if (StreamPaths.IsStream(path))
         {
-            _saved[key] = value;
+            throw new IOException($"{path} is a pipe or a device, not a file; nothing is saved");
+        }
+
+        var bytes = InputFile.Read(path);
+        var document = ParseDocument(bytes);
+        var loaded = Load(bytes);
+        return loaded.Settings is { } settings
+            ? new(bytes, document, settings.Cluster, loaded.Rows)
+            : throw new IOException($"{loaded.Problems[0]}; nothing is saved");
+    }
+
+    private void Write(PresentFile file, string text, ClusterOptions meant)
+    {
+        var rows = file.Rows;
+        var rules = file.Cluster.TaskRules;
+        var problem = ReadBack.Settle(ref text, root: [], meant, LoadText)
+            ?? FindEarlierRule(meant, rules);
+        if (problem is not null)
+        {
+            throw new IOException($"{path} is not saved: {problem}");
+        }
+
+        var edited = TextFile.Encode(text, file.Bytes);
+        var kind = OutputKind.Unchanged(file.Bytes);
+        if (text != file.Document.Text
+            && !UserFile.TryWrite(path, kind, stream => stream.Write(edited), out var cause))
+        {
+            throw new IOException($"{path} cannot be written: {cause}; nothing is saved");
+        }
+
+        NoteSaved(file.Rows, rows);
+
+        (ClusterOptions?, IReadOnlyList<string>) LoadText(string draft)
+        {
+            var loaded = Load(TextFile.Encode(draft, file.Bytes));
+            rows = loaded.Rows;
+            rules = loaded.Settings?.Cluster.TaskRules ?? [];
+            return (loaded.Settings?.Cluster, loaded.Problems);
+        }
+    }
+
+    /// <summary>A run time of <c>expect set</c> comes before all rules, but a rule that the file
+    /// has already keeps its place.</summary>
+    private static string? FindEarlierRule(
+        ClusterOptions meant, IReadOnlyList<TaskRuleOptions> read)
+    {
+        var problems =
+            from named in meant.Changes.ListNamedRunTimes()
+            from match in MatchesBefore(named, read).Except(MatchesBefore(named, meant.TaskRules))
+            where named.MayOverlap(match)
+            select $"the [[task_rule]] for {match} would override that for {named.Match}; "
+                + "change their order";
+        return problems.FirstOrDefault();
+
+        static IEnumerable<string> MatchesBefore(
+            NamedRunTime named, IEnumerable<TaskRuleOptions> rules) =>
+            rules.Select(rule => rule.Match).TakeWhile(match => match != named.Match);
+    }
+
+    private void NoteSaved(
+        IReadOnlyList<ConfigurationRow> before, IReadOnlyList<ConfigurationRow> after)
+    {
+        var known = before.Select(row => (row.Path, row.Value)).ToHashSet();
+        foreach (var row in after.Where(row => !known.Contains((row.Path, row.Value))))
+        {
+            _saved[row.Path] = row.Value;
+        }
+
+        foreach (var key in before.Select(row => row.Path).Except(after.Select(row => row.Path)))
+        {
+            _saved[key] = TomlText.Quote(FrameworkDesign.Unstated);
         }
     }
 
@@ -145,18 +231,6 @@ internal sealed class SavedSettings(string path)
         }
     }
 
-    /// <returns>The value; null if it is missing or invalid.</returns>
-    private static RatioValue? ReadValue(TomlValue? written, RatioValue example)
-    {
-        if (written is null)
-        {
-            return null;
-        }
-
-        var error = OptionTypes.Emulated(example).Convert(written, out var value);
-        return error is null ? value : null;
-    }
-
     /// <summary>
     /// Ratios are floats, so 1 becomes 1.0. Delays are floats as well, except for distributions and
     /// values that had a unit.
@@ -173,4 +247,11 @@ internal sealed class SavedSettings(string path)
 
     private static string Number(double value) =>
         value.ToString("0.0##############", CultureInfo.InvariantCulture);
+
+    /// <summary>The file before a save, and what a start would make of it.</summary>
+    private sealed record PresentFile(
+        byte[] Bytes,
+        TomlDocument Document,
+        ClusterOptions Cluster,
+        IReadOnlyList<ConfigurationRow> Rows);
 }
