@@ -207,8 +207,6 @@ internal sealed class MasterServer : IAsyncDisposable
     internal async Task<MasterServerOptions> HandOverAsync(
         MasterServerOptions given, Predecessor predecessor)
     {
-        _services.End.Kept =
-            SharedCluster.DescribeKept(given.Cluster.Changes, predecessor.Breakpoints);
         await _web.KeepPortsAsync(_keptSockets).ConfigureAwait(false);
         await ReleasePortsAsync().ConfigureAwait(false);
         var ofJournal =

@@ -119,7 +119,8 @@ internal abstract record Effect
     internal sealed record ReplayStory(long? Story) : Effect;
 
     /// <summary>Puts a fresh cluster in this one's place.</summary>
-    internal sealed record ResetCluster : Effect;
+    /// <param name="Keeps">Whether the expectation and the breakpoints stay.</param>
+    internal sealed record ResetCluster(bool Keeps) : Effect;
 
     /// <summary>Writes settings to the configuration file.</summary>
     public sealed record SaveRatios(IReadOnlyList<SavedRatio> Values) : Effect;

@@ -345,7 +345,7 @@ public sealed class MockCluster : IAsyncDisposable
     public Task<ActionReport> ActAsync(
         string line, CancellationToken cancellationToken = default) =>
         ClusterReset.IsLine(line)
-            ? ResetAsync(cancellationToken)
+            ? _handle.ResetAsync(line, Control, Waits, cancellationToken)
             : Control.ActAsync(line, cancellationToken);
 
     /// <summary>
@@ -356,7 +356,7 @@ public sealed class MockCluster : IAsyncDisposable
     /// <exception cref="ControlException">The mock is read-only. The frameworks have ended all the
     /// same.</exception>
     public Task<ActionReport> ResetAsync(CancellationToken cancellationToken = default) =>
-        _handle.ResetAsync(Control, Waits, cancellationToken);
+        _handle.ResetAsync(ClusterReset.Line, Control, Waits, cancellationToken);
 
     /// <summary>Heals all faults, disarms rules, ends temporary ratios and resumes time.</summary>
     /// <param name="cancellationToken">Cancels the wait, not the action.</param>

@@ -15,7 +15,7 @@ internal interface IMockHandle : IAsyncDisposable
 
     /// <inheritdoc cref="MockCluster.ResetAsync"/>
     Task<ActionReport> ResetAsync(
-        ControlClient control, ClusterWaits waits, CancellationToken cancellationToken);
+        string line, ControlClient control, ClusterWaits waits, CancellationToken cancellation);
 }
 
 /// <summary>The action that replaces the cluster.</summary>
@@ -74,27 +74,22 @@ internal sealed class RemoteMock : IMockHandle
 
     /// <summary>The reset goes on after a cancellation, so the waits must follow it.</summary>
     public Task<ActionReport> ResetAsync(
-        ControlClient control, ClusterWaits waits, CancellationToken cancellationToken) =>
-        ReplaceClusterAsync(control, waits).WaitAsync(cancellationToken);
+        string line, ControlClient control, ClusterWaits waits, CancellationToken cancellation) =>
+        ReplaceClusterAsync(line, control, waits).WaitAsync(cancellation);
 
     public ValueTask DisposeAsync() => Supervisor.DisposeAsync();
 
     private static Supervisor CreateSupervisor() => new(new(), TimeProvider.System);
 
-    private async Task<ActionReport> ReplaceClusterAsync(ControlClient control, ClusterWaits waits)
+    private async Task<ActionReport> ReplaceClusterAsync(
+        string line, ControlClient control, ClusterWaits waits)
     {
         // The frameworks end first, or they would subscribe to the fresh cluster.
         await waits.EndClusterAsync().ConfigureAwait(false);
         await Supervisor.DisposeAsync().ConfigureAwait(false);
         Supervisor = CreateSupervisor();
-        var report = await control.ActAsync(ClusterReset.Line, CancellationToken.None)
-            .ConfigureAwait(false);
+        var report = await control.ActAsync(line, CancellationToken.None).ConfigureAwait(false);
         waits.Start = 0;
-        if (report.Warning is { } warning)
-        {
-            System.Console.WriteLine($"warning: {warning}");
-        }
-
         return report;
     }
 }
@@ -102,6 +97,7 @@ internal sealed class RemoteMock : IMockHandle
 /// <summary>A mock in this process, through all its resets. Any client may ask for one.</summary>
 internal sealed class OwnMock : IMockHandle
 {
+    private readonly ClusterOptions _configured;
     private readonly FrameworkPlan _plan;
     private readonly ILoggerFactory _loggers;
     private readonly PrivateFolder _folder = new();
@@ -115,8 +111,9 @@ internal sealed class OwnMock : IMockHandle
     // Has the files of the client's certificates, which outlast the first cluster.
     private ClientSetup? _setup;
 
-    private OwnMock(FrameworkPlan plan, ILoggerFactory loggers)
+    private OwnMock(ClusterOptions configured, FrameworkPlan plan, ILoggerFactory loggers)
     {
+        _configured = configured;
         _plan = plan;
         _loggers = loggers;
     }
@@ -130,7 +127,7 @@ internal sealed class OwnMock : IMockHandle
     public static async Task<OwnMock> StartAsync(
         MasterServerOptions options, FrameworkPlan plan, ILoggerFactory loggers)
     {
-        var mock = new OwnMock(plan, loggers);
+        var mock = new OwnMock(options.Cluster, plan, loggers);
         try
         {
             options = options with { Tls = options.Tls.WithLastingAuthority(mock._folder) };
@@ -175,8 +172,8 @@ internal sealed class OwnMock : IMockHandle
     });
 
     public Task<ActionReport> ResetAsync(
-        ControlClient control, ClusterWaits waits, CancellationToken cancellationToken) =>
-        control.ActAsync(ClusterReset.Line, cancellationToken);
+        string line, ControlClient control, ClusterWaits waits, CancellationToken cancellation) =>
+        control.ActAsync(line, cancellation);
 
     public async ValueTask DisposeAsync()
     {
@@ -209,6 +206,11 @@ internal sealed class OwnMock : IMockHandle
         try
         {
             var handover = await Handover.BeginAsync(old, isReset: true).ConfigureAwait(false);
+            if (request.ReturnsToConfiguration)
+            {
+                handover.ReturnTo(_configured);
+            }
+
             await endFrameworks().ConfigureAwait(false);
             var options = await handover.ReleaseAsync().ConfigureAwait(false);
             await StartClusterAsync(options).ConfigureAwait(false);
@@ -230,6 +232,6 @@ internal sealed class OwnMock : IMockHandle
         public string? Replay(ClusterView view, long? story) =>
             ActionLanguage.SchedulerActions.NoReplay;
 
-        public string? Reset() => request.Reset();
+        public string? Reset(bool keeps) => request.Reset(keeps);
     }
 }

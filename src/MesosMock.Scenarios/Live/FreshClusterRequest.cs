@@ -17,12 +17,20 @@ internal sealed class FreshClusterRequest : IClusterHost
 
     public Task<string?>? FreshCluster => Asked.IsCompleted ? _freshCluster.Task : null;
 
+    /// <summary>Whether the fresh cluster is to lack what the user has set.</summary>
+    public bool ReturnsToConfiguration { get; private set; }
+
     /// <param name="problem">Why the fresh cluster has not started; null if it runs.</param>
     public void Answer(string? problem) => _freshCluster.TrySetResult(problem);
 
     /// <summary>Two resets at once share one fresh cluster.</summary>
-    public string? Reset()
+    public string? Reset(bool keeps)
     {
+        if (!keeps && !Asked.IsCompleted)
+        {
+            ReturnsToConfiguration = true;
+        }
+
         _asked.TrySetResult(null);
         return Asked.Result is null ? null : IClusterHost.IsStarting;
     }

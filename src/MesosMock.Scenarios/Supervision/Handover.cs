@@ -8,10 +8,12 @@ internal sealed class Handover
 {
     private readonly SupervisedMock _old;
     private readonly Predecessor _predecessor;
+    private ClusterOptions _cluster;
 
     private Handover(SupervisedMock old, Simulator simulator, bool isReset)
     {
         _old = old;
+        _cluster = old.Options.Cluster;
         Changes = simulator.Options.Changes;
         Breakpoints = [.. simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text)];
         var origin = simulator.Observers.Scheduler.Origin;
@@ -52,12 +54,23 @@ internal sealed class Handover
             .ConfigureAwait(false);
     }
 
+    /// <summary>Carries nothing over that the user has set, so that no test inherits it.</summary>
+    /// <param name="configured">The options that the configuration gives a cluster.</param>
+    public void ReturnTo(ClusterOptions configured)
+    {
+        Changes = configured.Changes;
+        Breakpoints = [];
+
+        // The old cluster's options have the changes that it has taken over itself.
+        _cluster = _cluster with { Design = configured.Design, TaskRules = configured.TaskRules };
+    }
+
     /// <summary>Ends the old mock's processes and cluster.</summary>
     /// <returns>The options for the fresh mock.</returns>
     public async Task<MasterServerOptions> ReleaseAsync()
     {
         await _old.Supervisor.DisposeAsync().ConfigureAwait(false);
-        var options = _old.Options with { Cluster = Changes.ApplyTo(_old.Options.Cluster) };
+        var options = _old.Options with { Cluster = Changes.ApplyTo(_cluster) };
         return await _old.Server
             .HandOverAsync(options, _predecessor with { Breakpoints = Breakpoints })
             .ConfigureAwait(false);

@@ -16,5 +16,5 @@ internal interface IClusterHost
     string? Replay(ClusterView view, long? story);
 
     /// <inheritdoc cref="ISchedulerHost.Reset"/>
-    string? Reset();
+    string? Reset(bool keeps);
 }

@@ -231,7 +231,8 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             ? host.Replay(view, story)
             : SchedulerActions.NoReplay;
 
-    public string? Reset() => _plan.ClusterHost is { } host ? host.Reset() : ClusterActions.NoReset;
+    public string? Reset(bool keeps) =>
+        _plan.ClusterHost is { } host ? host.Reset(keeps) : ClusterActions.NoReset;
 
     public async Task<string?> SettleAsync(ActionFacts action, CancellationToken cancellationToken)
     {

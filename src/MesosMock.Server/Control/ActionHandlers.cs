@@ -134,10 +134,7 @@ internal sealed class ActionHandlers(EndpointServices services)
             context.Response.Headers[SharedCluster.Header] = services.NextClusterId;
         }
 
-        var kept = isReset ? string.Join(". ", services.End.Kept) : "";
-        return kept is not "" && reply.Content is ReplyContent.Action { Result: var result }
-            ? ControlAnswer.Create(json => Write(result with { Warning = kept }, json))
-            : AnswerOf(reply, isTyped);
+        return AnswerOf(reply, isTyped);
     }
 
     private async Task<CallReply> RunForKeyAsync(HttpContext context, string line)

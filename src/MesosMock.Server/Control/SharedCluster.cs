@@ -23,7 +23,7 @@ internal static class SharedCluster
                 $"somebody else has reset the cluster, or restarted the mock; {OneAtATime}")
             : null;
 
-    /// <summary>Names what a reset keeps, since a test may have left it for the next one.</summary>
+    /// <summary>Names what an earlier test or the console may have left for a test.</summary>
     /// <param name="changes">The values of <c>expect set</c>.</param>
     /// <param name="breakpoints">The expressions of the breakpoints.</param>
     /// <returns>A line for each of the two kinds that is present.</returns>
@@ -38,7 +38,7 @@ internal static class SharedCluster
         var verb = expressions is [_] ? "is" : "are";
         return expressions is []
             ? []
-            : [$"{list} {verb} still set; a reset keeps breakpoints until \"break clear\""];
+            : [$"{list} {verb} still set; \"break clear\" or a reset removes breakpoints"];
     }
 
     private static string[] DescribeExpectSet(ExpectationChanges changes)
@@ -46,6 +46,6 @@ internal static class SharedCluster
         var values = changes.Values.Where(pair => pair.Value != FrameworkDesign.Unstated)
             .Select(pair => $"{pair.Key}={ActionLexer.Quote(pair.Value)}");
         var line = SafeText.Of(string.Join(' ', values));
-        return line is "" ? [] : [$"\"expect set {line}\" still holds; a reset keeps such values"];
+        return line is "" ? [] : [$"\"expect set {line}\" still holds; a reset ends such values"];
     }
 }

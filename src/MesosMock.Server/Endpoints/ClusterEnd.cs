@@ -15,10 +15,6 @@ internal sealed class ClusterEnd : IDisposable
     /// <summary>What the clients are told; null until <see cref="BeginAsync"/>.</summary>
     public string? Reason => _reason;
 
-    /// <summary>Names what the next cluster takes over from the user; empty until the handover.
-    /// </summary>
-    public IReadOnlyList<string> Kept { get; set; } = [];
-
     /// <param name="action">The action that replaces the cluster.</param>
     public Task BeginAsync(string action)
     {

@@ -446,7 +446,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     {
         Effect.ChangeScheduler(var change) when Scheduler is not null => Scheduler.Change(change),
         Effect.ReplayStory(var story) when Scheduler is not null => Scheduler.Replay(story),
-        Effect.ResetCluster when Scheduler is not null => Scheduler.Reset(),
+        Effect.ResetCluster(var keeps) when Scheduler is not null => Scheduler.Reset(keeps),
         Effect.ChangeScheduler => SchedulerActions.NoProcess,
         Effect.ReplayStory => SchedulerActions.NoReplay,
         Effect.ResetCluster => ClusterActions.NoReset,

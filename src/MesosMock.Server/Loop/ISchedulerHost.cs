@@ -31,8 +31,9 @@ internal interface ISchedulerHost
     /// <returns>Why a replay is not possible; null if a fresh cluster is about to start.</returns>
     string? Replay(ClusterView view, long? story);
 
+    /// <param name="keeps">Whether the expectation and the breakpoints stay.</param>
     /// <returns>Why a reset is not possible; null if a fresh cluster is about to start.</returns>
-    string? Reset();
+    string? Reset(bool keeps);
 
     /// <summary>Waits until an action on the framework's process is done. Call this outside the
     /// loop's turn.</summary>

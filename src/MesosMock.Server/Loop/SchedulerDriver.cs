@@ -71,5 +71,5 @@ internal sealed class SchedulerDriver(ISchedulerHost host, Simulator simulator, 
     public string? Replay(long? story) => host.Replay(new ClusterView(simulator), story);
 
     /// <returns>Why the reset is refused; null if it has begun.</returns>
-    public string? Reset() => host.Reset();
+    public string? Reset(bool keeps) => host.Reset(keeps);
 }

@@ -2,8 +2,8 @@ using System.Collections.Immutable;
 
 namespace MesosMock.Simulation.Configuration;
 
-/// <summary>What the user has changed with <c>expect set</c>. The changes outlast a reload and a
-/// fresh cluster.</summary>
+/// <summary>What the user has changed with <c>expect set</c>. The changes outlast a reload, a
+/// replay and <c>cluster reset --keep</c>.</summary>
 /// <param name="Values">The newest text of each changed key.</param>
 internal sealed record ExpectationChanges(ImmutableArray<KeyValuePair<string, string>> Values)
 {

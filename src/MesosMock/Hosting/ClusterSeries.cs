@@ -18,6 +18,7 @@ internal sealed class ClusterSeries(
     ResultKeeper keeper)
     : IAsyncDisposable
 {
+    private readonly ClusterOptions _firstOptions = first.Options.Cluster;
     private ClusterSummary? _earlierSummary;
     private IReadOnlyList<Finding> _findingsBeforeResets = [];
 
@@ -34,6 +35,9 @@ internal sealed class ClusterSeries(
 
     public LiveConfiguration Configuration { get; } =
         new(first.Server, LiveOptions.Of(settings.Cluster));
+
+    /// <summary>What the run has saved to its configuration file; null without one.</summary>
+    public SavedSettings? Saved { get; init; }
 
     private DemoControl Demo => field ??= new(settings, this, loggers.CreateLogger("MesosMock"));
 
@@ -105,7 +109,9 @@ internal sealed class ClusterSeries(
         await using var old = Current;
         var isByHand = replay is not null && old.Supervisor.Process is null;
         ManualStart? manual = null;
-        await old.ReplaceAsync(isReset: replay is null, () => console?.Detach(), StartAsync);
+        var configured = Saved?.Expectation.ApplyTo(_firstOptions) ?? _firstOptions;
+        await old.ReplaceAsync(
+            isReset: replay is null, () => console?.Detach(), StartAsync, configured);
 
         // The old cluster's timers run until it is disposed, so only its loop may read it.
         var summary = await old.Server.ReadAsync(cluster => cluster.Summary);

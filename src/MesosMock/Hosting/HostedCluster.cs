@@ -136,8 +136,12 @@ internal sealed partial class HostedCluster : IAsyncDisposable
     /// <param name="isReset">False for a replay.</param>
     /// <param name="detach">Ends the use of this cluster.</param>
     /// <param name="start">Starts the fresh cluster, given options for the same addresses.</param>
+    /// <param name="configured">The options that a reset may return to; null for none.</param>
     public async Task<HostedCluster> ReplaceAsync(
-        bool isReset, Action detach, Func<MasterServerOptions, Task<HostedCluster>> start)
+        bool isReset,
+        Action detach,
+        Func<MasterServerOptions, Task<HostedCluster>> start,
+        ClusterOptions? configured = null)
     {
         var handover = await Handover.BeginAsync(_mock, isReset);
 
@@ -146,6 +150,11 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         if (Watched.HasSetExpectation)
         {
             handover.Changes = Options.Cluster.Changes;
+        }
+
+        if (_request is { ReturnsToConfiguration: true } && configured is not null)
+        {
+            handover.ReturnTo(configured);
         }
 
         detach();

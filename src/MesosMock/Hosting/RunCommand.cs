@@ -137,7 +137,8 @@ internal static class RunCommand
             RequestStop = settings.Server.IsDrivenByTest ? () => asked.TrySetResult() : null,
         };
         var first = await HostedCluster.StartAsync(options, settings, loggers, stop.Token);
-        await using var clusters = new ClusterSeries(first, settings, console, loggers, keeper);
+        await using var clusters =
+            new ClusterSeries(first, settings, console, loggers, keeper) { Saved = saved };
         var server = first.Server;
         using var announcement =
             new Announcement(settings with { Server = options }, server, first.Setup, production);

@@ -40,40 +40,35 @@ public sealed class SharedMockTests
     }
 
     [Fact]
-    public async Task A_reset_and_a_report_name_the_values_of_an_earlier_expect_set()
+    public async Task A_reset_by_a_test_ends_all_that_an_earlier_test_has_set()
     {
         await using var mock = await MockCluster.StartAsync();
-        await mock.ActAsync("expect set replicas=5 gang_size=auto");
-        await using var next = await MockCluster.ConnectAsync(mock.Url, Patient);
-
-        var reset = await next.ResetAsync();
-        var failure = await Assert.ThrowsAsync<ExpectationException>(
-            () => next.WaitForAsync("call(KILL)", TimeSpan.Zero));
-        await next.ActAsync("expect set replicas=auto kind=auto");
-
-        Assert.Contains("\"expect set replicas=5 kind=service\" still holds", reset.Warning);
-        Assert.Matches("note: +\"expect set replicas=5", failure.Message);
-        Assert.Null((await next.ResetAsync()).Warning);
-    }
-
-    [Fact]
-    public async Task A_reset_and_a_report_name_the_breakpoints_of_an_earlier_test()
-    {
-        await using var mock = await MockCluster.StartAsync();
+        await mock.ActAsync("expect set replicas=5 run_for=1m run_for.a-*=1s");
         await mock.ActAsync("break event(UPDATE,state=FAILED)");
         await using var next = await MockCluster.ConnectAsync(mock.Url, Patient);
 
-        var reset = await next.ResetAsync();
-        await next.ActAsync("break call(ACCEPT)");
+        await next.ResetAsync();
+
         var failure = await Assert.ThrowsAsync<ExpectationException>(
             () => next.WaitForAsync("call(KILL)", TimeSpan.Zero));
-        await next.ActAsync("break clear");
+        Assert.DoesNotMatch("expect set|break ", failure.Message);
+    }
 
-        const string Note = "\"break event(UPDATE,state=FAILED)\" is still set";
-        Assert.StartsWith(Note, reset.Warning);
-        Assert.Contains(Note, failure.Message);
+    [Fact]
+    public async Task A_report_names_what_a_reset_has_kept()
+    {
+        await using var mock = await MockCluster.StartAsync();
+        await mock.ActAsync("expect set replicas=5 gang_size=auto");
+        await mock.ActAsync("break event(UPDATE,state=FAILED)");
+
+        await mock.ActAsync("cluster reset --keep");
+        await mock.ActAsync("break call(ACCEPT)");
+
+        var failure = await Assert.ThrowsAsync<ExpectationException>(
+            () => mock.WaitForAsync("call(KILL)", TimeSpan.Zero));
+        Assert.Matches("note: +\"expect set replicas=5 kind=service\" still", failure.Message);
+        Assert.Contains("\"break event(UPDATE,state=FAILED)\" is still set", failure.Message);
         Assert.DoesNotContain("break call(ACCEPT)\"", failure.Message);
-        Assert.Null((await next.ResetAsync()).Warning);
     }
 
     [Fact]

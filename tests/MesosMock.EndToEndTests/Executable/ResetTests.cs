@@ -8,6 +8,7 @@ namespace MesosMock.EndToEndTests.Executable;
 public sealed class ResetTests
 {
     private const string Reset = "cluster reset";
+    private const string Keep = $"{Reset} --keep";
 
     [LinuxFact(Linux.Processes)]
     public async Task The_fresh_cluster_is_the_configurations_on_the_same_ports()
@@ -28,12 +29,12 @@ public sealed class ResetTests
     }
 
     [LinuxFact(Linux.Processes)]
-    public async Task The_expectation_and_the_breakpoints_stay()
+    public async Task With_keep_the_expectation_and_the_breakpoints_stay()
     {
         await using var mock = await MockProcess.StartAsync();
         await mock.Control.DoAsync("expect set replicas=7", "break call(KILL)");
 
-        await mock.Control.DoAsync(Reset, Reset);
+        await mock.Control.DoAsync(Keep, Keep);
 
         // Only a number of replicas that is still stated gives way to another kind.
         var (_, restated) = await mock.Control.ActAsync("expect set kind=queue");
@@ -41,6 +42,22 @@ public sealed class ResetTests
         Assert.Equal(
             "kind of framework: queue; number of services: not set", restated.Text("effect"));
         Assert.Equal("1 breakpoint removed", cleared.Text("effect"));
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("agents add", "kind of framework: queue")]
+    [InlineData(Keep, "kind of framework: queue")]
+    [InlineData("expect save", "kind of framework: queue; number of services: not set")]
+    public async Task A_reset_keeps_only_the_expectation_that_is_saved(string line, string effect)
+    {
+        using var config = new TemporaryFile("");
+        await using var mock = await MockProcess.StartAsync("-c", config.Path);
+        await mock.Control.DoAsync("expect set replicas=7", line);
+
+        await mock.Control.DoAsync(Reset, Reset);
+
+        var (_, restated) = await mock.Control.ActAsync("expect set kind=queue");
+        Assert.Equal(effect, restated.Text("effect"));
     }
 
     [LinuxFact(Linux.Processes)]

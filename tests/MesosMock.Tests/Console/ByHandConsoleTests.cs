@@ -135,7 +135,8 @@ public sealed class ByHandConsoleTests : IDisposable
         Assert.Contains(". to replay the failure, or Ctrl-R to start over", console.Wait(0).Screen);
         Assert.Contains(". to replay the failure", console.Press("4").Screen);
         Assert.DoesNotContain("its output", console.Screen);
-        Assert.Equal(["scheduler replay", "cluster reset"], console.Press(". Ctrl-R y").Lines);
+        Assert.Equal(
+            ["scheduler replay", "cluster reset --keep"], console.Press(". Ctrl-R y").Lines);
     }
 
     [Fact]

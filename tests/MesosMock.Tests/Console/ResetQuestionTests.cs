@@ -27,7 +27,7 @@ public sealed class ResetQuestionTests
 
         Assert.Equal(asks, screen.Contains("This discards 1 failure that you have not exported"));
         Assert.Equal(asks, waitsAfterEnter);
-        Assert.Equal(["cluster reset"], console.Lines);
+        Assert.Equal(["cluster reset --keep"], console.Lines);
     }
 
     [Theory]

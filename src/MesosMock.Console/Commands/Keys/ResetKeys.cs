@@ -21,7 +21,7 @@ internal static class ResetKeys
         var unsaved = context.Verdicts.Unexported;
         if (unsaved is [])
         {
-            context.Act(ClusterActions.Reset);
+            context.Act(ClusterActions.ResetAndKeep);
             return;
         }
 
@@ -40,7 +40,7 @@ internal static class ResetKeys
             lines.Add($"To export a test first, press Esc and then {export}.");
         }
 
-        context.Ask(new Intent.Act(ClusterActions.Reset), accept =>
+        context.Ask(new Intent.Act(ClusterActions.ResetAndKeep), accept =>
             new Question("start a fresh cluster", string.Join('\n', lines), accept)
             {
                 IsFinal = true,

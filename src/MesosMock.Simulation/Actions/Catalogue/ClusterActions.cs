@@ -6,11 +6,13 @@ namespace MesosMock.Simulation.Actions;
 internal static class ClusterActions
 {
     public const string Reset = "cluster reset";
+    public const string ResetAndKeep = $"{Reset} --{Keep}";
     public const string NoReset = "the program that runs this mock cannot replace its cluster";
     public const string Gap = "gap";
     public const string FileName = "file";
     public const string Factor = "x";
 
+    private const string Keep = "keep";
     private const string To = "to";
     private const string Down = "down";
     private const string AgentsBack = "agents-back";
@@ -61,17 +63,19 @@ internal static class ClusterActions
         new(new ActionInfo(
             Reset,
             "reset cluster",
-            "Starts a fresh cluster on the same ports, as the configuration describes it. The "
-            + "expectation and the breakpoints stay; verdicts stay only in the closing summary "
-            + "and in --html.")
+            "Starts a fresh cluster on the same ports, as the configuration describes it. "
+            + "Verdicts stay only in the closing summary and in --html.")
         {
             Role = ActionRole.FreshCluster,
+            Parameters =
+                [new(Keep, ParameterType.Flag, "keep the expectation and the breakpoints")],
             Danger = Danger.Lasting,
             Keywords = "reset, fresh cluster, clear, clean board, start over",
             WhyNoUndo = "the earlier cluster is gone",
         })
         {
-            Act = context => ReplaceCluster(new Effect.ResetCluster(), context),
+            Act = context =>
+                ReplaceCluster(new Effect.ResetCluster(context.Arguments.Flag(Keep)), context),
         },
         new(new ActionInfo(
             "record start",

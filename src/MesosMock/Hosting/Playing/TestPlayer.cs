@@ -135,7 +135,7 @@ internal sealed class TestPlayer(
         return _replays.Writer.TryWrite(true) ? null : IClusterHost.IsStarting;
     }
 
-    public string? Reset() =>
+    public string? Reset(bool keeps) =>
         $"--console shows one test; {SchedulerActions.Replay} plays it on a fresh cluster";
 
     public async ValueTask DisposeAsync()
