@@ -48,8 +48,7 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
 
     private Task<string> RunInAsync(string project, string command)
     {
-        var words = command.Split(' ');
-        var start = _folder.StartOf(words[0], words[1..]);
+        var start = _folder.StartOf("sh", "-ec", command);
         start.WorkingDirectory = project;
         start.Environment["NUGET_PACKAGES"] = Path.Combine(_folder.Path, "cache");
         return PackageFolder.RunAsync(start);
@@ -96,6 +95,9 @@ public sealed class LibraryPackageTests(PackedLibrary library) : IDisposable
             $"""
             <configuration>
               <packageSources><clear /><add key="local" value="{_folder.Path}" /></packageSources>
+              <packageSourceMapping>
+                <packageSource key="local"><package pattern="*" /></packageSource>
+              </packageSourceMapping>
               <fallbackPackageFolders><add key="here" value="{PackageFolder.MachineCache}" />
               </fallbackPackageFolders>
             </configuration>

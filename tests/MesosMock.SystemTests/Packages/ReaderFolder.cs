@@ -36,6 +36,13 @@ internal sealed partial class ReaderFolder : IDisposable
     public async Task<string> TypeAsync(string lines)
     {
         var last = "";
+        if (HereDocument().Match(lines) is { Success: true } file)
+        {
+            await TypeAsync(lines[..file.Index].Trim());
+            Save(file.Groups["name"].Value, file.Groups["text"].Value);
+            lines = lines[(file.Index + file.Length)..];
+        }
+
         foreach (var command in lines.Split(["\n", " && "], StringSplitOptions.TrimEntries))
         {
             (var exitCode, last) = await TryAsync(command);
@@ -72,4 +79,7 @@ internal sealed partial class ReaderFolder : IDisposable
 
     [GeneratedRegex("\"[^\"]*\"|'[^']*'|\\S+")]
     private static partial Regex Word();
+
+    [GeneratedRegex(@"(?ms)^cat > (?<name>\S+) <<'EOF'\n(?<text>.*?)^EOF\n")]
+    private static partial Regex HereDocument();
 }
