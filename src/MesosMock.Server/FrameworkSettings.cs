@@ -1,3 +1,5 @@
+using MesosMock.Server.ZooKeeper;
+
 namespace MesosMock.Server;
 
 /// <summary>The settings that a framework's process gets in its command and environment.</summary>
@@ -47,4 +49,17 @@ internal sealed record FrameworkSettings(
         return Placeholders.Fill(
             text, [.. Values, ("address", $"{url.Host}:{url.Port}"), ("port", $"{url.Port}")]);
     }
+
+    /// <summary>The same for a part of a command line, which every user of the computer can read.
+    /// </summary>
+    internal string FillArgument(string text)
+    {
+        var more = Array.ConvertAll(More, setting => (setting.Name, WithoutLogin(setting.Value)));
+        return (this with { More = more }).FillWithAddress(text);
+    }
+
+    private static string? WithoutLogin(string? value) =>
+        ZooKeeperUrl.TryParse(value ?? "", out var url, out _) && url.Credentials is not null
+            ? url.WithoutLogin()
+            : value;
 }

@@ -98,7 +98,7 @@ internal sealed class ShellCommands(
     private ChildProcess Start(string line, OutputLog output, Watchdog? watchdog = null)
     {
         var values = settings();
-        var start = ProgramStart.OfShell(line, values.FillWithAddress);
+        var start = ProgramStart.OfShell(line, values.FillArgument);
         var options = new ChildOptions
         {
             OnOutput = output.Append,

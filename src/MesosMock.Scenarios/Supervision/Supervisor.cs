@@ -371,7 +371,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     private ChildProcess StartCommand(FrameworkPlan plan, Action<string, bool> onOutput)
     {
         var settings = CreateSettings();
-        var words = (plan.Command ?? []).Select(settings.FillWithAddress);
+        var words = (plan.Command ?? []).Select(settings.FillArgument);
         var start = ProgramStart.Of([.. words], plan.Flags.Folder);
         foreach (var (name, value) in plan.Variables)
         {

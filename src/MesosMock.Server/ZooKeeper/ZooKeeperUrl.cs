@@ -69,13 +69,16 @@ internal sealed class ZooKeeperUrl
 
     /// <summary>The URL with <c>***</c> in place of its password.</summary>
     public override string ToString() => Credentials is null
-        ? $"{Scheme}{_servers}{Path}"
+        ? WithoutLogin()
         : $"{Scheme}{Credentials.Split(':')[0]}:{Mask}@{_servers}{Path}";
 
     /// <summary>The URL with its password.</summary>
     internal string Reveal() => Credentials is null
-        ? $"{Scheme}{_servers}{Path}"
+        ? WithoutLogin()
         : $"{Scheme}{Credentials}@{_servers}{Path}";
+
+    /// <summary>The URL for a client that only reads the masters' nodes.</summary>
+    internal string WithoutLogin() => $"{Scheme}{_servers}{Path}";
 
     /// <summary>A copy of this ZooKeeper URL with the same credentials and path, but another
     /// server.</summary>
