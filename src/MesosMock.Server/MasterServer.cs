@@ -356,7 +356,7 @@ internal sealed class MasterServer : IAsyncDisposable
         var controlEndPoint = server.ControlEndPoint ?? server.EndPoint;
         server.IsControlOpen = options.IsControlEnabled
             && !services.ControlAccess.IsRequired
-            && !IPAddress.IsLoopback(controlEndPoint.Address);
+            && !controlEndPoint.Address.IsOnLoopback();
         if (!options.BeginsRecordLater)
         {
             server.BeginRecord();

@@ -14,7 +14,7 @@ internal static class UrlHost
     {
         if (!IsWildcard(address))
         {
-            return IPAddress.IsLoopback(address) ? [] : [Of(address)];
+            return address.IsOnLoopback() ? [] : [Of(address)];
         }
 
         string[] own =
@@ -23,7 +23,7 @@ internal static class UrlHost
                 .SelectMany(network => network.GetIPProperties().UnicastAddresses)
                 .Select(unicast => unicast.Address)
                 .Where(ip => ip.AddressFamily == AddressFamily.InterNetwork)
-                .Where(ip => !IPAddress.IsLoopback(ip))
+                .Where(ip => !ip.IsOnLoopback())
                 .Select(Of)
                 .Take(HostsMax),
         ];

@@ -26,7 +26,7 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
         }
 
         var peer = context.Connection.RemoteIpAddress;
-        var isOutside = peer is null || !IPAddress.IsLoopback(peer);
+        var isOutside = peer is null || !peer.IsOnLoopback();
         var port = ChoosePort(context, isOutside);
         var host = hostHeader.Host.Trim('[', ']');
 
@@ -88,9 +88,9 @@ internal readonly struct AdvertisedAddresses(ClusterOptions options)
             return IPAddress.Loopback;
         }
 
-        return local is { IsIPv4MappedToIPv6: true } ? local.MapToIPv4() : local;
+        return local?.Unmapped();
     }
 
     private static bool IsLoopback(string host) => host == Defaults.Hostname
-        || (IPAddress.TryParse(host, out var address) && IPAddress.IsLoopback(address));
+        || (IPAddress.TryParse(host, out var address) && address.IsOnLoopback());
 }

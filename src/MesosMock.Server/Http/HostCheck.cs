@@ -42,8 +42,8 @@ internal sealed class HostCheck(params IEnumerable<string> names)
 
         if (IPAddress.TryParse(name, out var address))
         {
-            return IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any)
-                || Unmapped(address).Equals(Unmapped(context.Connection.LocalIpAddress));
+            return address.IsOnLoopback() || address.Equals(IPAddress.Any)
+                || address.Unmapped().Equals(context.Connection.LocalIpAddress?.Unmapped());
         }
 
         // No other computer can have a name that ends in .localhost (RFC 6761).
@@ -51,14 +51,4 @@ internal sealed class HostCheck(params IEnumerable<string> names)
     }
 
     private static string Trim(string name) => name.TrimEnd('.').Trim('[', ']');
-
-    private static IPAddress Unmapped(IPAddress? address)
-    {
-        if (address is null)
-        {
-            return IPAddress.None;
-        }
-
-        return address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
-    }
 }

@@ -67,12 +67,12 @@ internal static class LocalHttp
 
     public static bool IsLocal(IPAddress address)
     {
-        if (IPAddress.IsLoopback(address) || address.Equals(IPAddress.Any))
+        var unmapped = address.Unmapped();
+        if (unmapped.IsOnLoopback() || unmapped.Equals(IPAddress.Any))
         {
             return true;
         }
 
-        var unmapped = address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
         return NetworkInterface.GetAllNetworkInterfaces()
             .SelectMany(network => network.GetIPProperties().UnicastAddresses)
             .Any(own => own.Address.Equals(unmapped));

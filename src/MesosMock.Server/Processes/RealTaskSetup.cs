@@ -31,7 +31,7 @@ internal static class RealTaskSetup
             return $"{Flag} needs Linux";
         }
 
-        if (!IPAddress.IsLoopback(options.Address) && !authentication.AuthenticatesFrameworks)
+        if (!options.Address.IsOnLoopback() && !authentication.AuthenticatesFrameworks)
         {
             return $"{Flag} would let everybody who reaches {options.Address} run programs; use "
                 + "--ip 127.0.0.1, or set [master] authenticate_http_frameworks";
@@ -60,7 +60,7 @@ internal static class RealTaskSetup
         }
 
         var cluster = options.Cluster;
-        var isLocal = IPAddress.IsLoopback(options.Address);
+        var isLocal = options.Address.IsOnLoopback();
         var hostname = AgentTexts.Loopback;
         if (!isLocal)
         {
@@ -91,7 +91,7 @@ internal static class RealTaskSetup
 
     private static bool HasExternalIp(AgentGroupOptions group) =>
         group.Ip is not (null or AgentTexts.Loopback)
-        && !IPAddress.IsLoopback(IPAddress.Parse(group.Ip));
+        && !IPAddress.Parse(group.Ip).IsOnLoopback();
 
     /// <summary>Gives an agent group a resolvable host name in place of the default one. A name
     /// that the user chose is kept.</summary>

@@ -71,7 +71,7 @@ internal sealed class ZooKeeperGroup : IAsyncDisposable
         _logger = logger;
         _session = ZooKeeperSession.New(_sessionTimeout);
         _ip = AgentPorts.FindAdvertised(options.Address, options.Cluster.Hostname);
-        if (_ip is not null && IPAddress.IsLoopback(_ip))
+        if (_ip is not null && _ip.IsOnLoopback())
         {
             logger.ZooKeeperHasLoopback(_url, _ip);
         }

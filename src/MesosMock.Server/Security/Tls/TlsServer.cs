@@ -113,7 +113,7 @@ internal sealed class TlsServer
     private static IPAddress AddressOf(EndPoint? endPoint)
     {
         var address = ((IPEndPoint)endPoint!).Address; // All connections are of TCP.
-        return address.IsIPv4MappedToIPv6 ? address.MapToIPv4() : address;
+        return address.Unmapped();
     }
 
     private (CertificateAuthority Authority, X509Certificate2? Client) LoadAuthority(
