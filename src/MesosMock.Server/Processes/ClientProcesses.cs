@@ -20,6 +20,12 @@ internal sealed class ClientProcesses(TimeProvider time)
     public static bool IsRunning(ClientProcess process) =>
         ProcessEntry.Read(process.Id) is { IsZombie: false } now && now.Start == process.Start;
 
+    /// <summary>The process that has a socket open, among those whose files Linux shows to the
+    /// mock. A client is usually among the youngest.</summary>
+    public static ProcessEntry? FindHolder(SocketRow socket) => ProcessEntry.ReadAll()
+        .OrderByDescending(process => process.Start)
+        .FirstOrDefault(process => ListFiles(process.Id).Contains(socket.Link));
+
     /// <returns>Null if the process is the mock itself.</returns>
     public ClientProcess? Find(IPEndPoint client, int serverPort)
     {
@@ -34,11 +40,7 @@ internal sealed class ClientProcesses(TimeProvider time)
             return ClientProcess.Hidden;
         }
 
-        // A framework is usually among the youngest processes.
-        var holder = ProcessEntry.ReadAll()
-            .OrderByDescending(process => process.Start)
-            .FirstOrDefault(process => ListFiles(process.Id).Contains(socket.Link));
-        if (holder is null)
+        if (FindHolder(socket) is not { } holder)
         {
             return ClientProcess.Hidden;
         }

@@ -71,7 +71,7 @@ internal static class JsonWebToken
         var bytes = Base64Url.DecodeFromChars(part);
         if (LenientParser.Parse(bytes, out _) is { } error)
         {
-            return $"{failed} parse into JSON: {error}";
+            return $"{failed} parse into JSON: {error.Sent}";
         }
 
         try

@@ -33,6 +33,22 @@ internal static class PeerUsers
     private static readonly Lazy<string?> OwnId =
         new(FindOwnId, LazyThreadSafetyMode.PublicationOnly);
 
+    /// <summary>Whether a client of the mock's user needs a token if it runs outside the mock's
+    /// user namespace.</summary>
+    public static bool NeedsTokenFromOutside()
+    {
+        try
+        {
+            return OperatingSystem.IsLinux() && OwnId.Value is { } id
+                && UserNamespace.IsAmbiguous(id);
+        }
+        catch (Exception error) when (error is IOException or SocketException)
+        {
+            // A token works in either case.
+            return true;
+        }
+    }
+
     /// <summary>The first call for a connection takes some milliseconds.</summary>
     public static PeerUser Of(HttpContext context)
     {
@@ -76,16 +92,18 @@ internal static class PeerUsers
 
         var from = SocketTable.SpellingsOf(peer, connection.RemotePort);
         var to = SocketTable.SpellingsOf(own, connection.LocalPort);
-        var user = Enumerable.Range(0, SearchesMax)
+        var found = Enumerable.Range(0, SearchesMax)
             .SelectMany(_ => SocketTable.Read())
-            .FirstOrDefault(socket => from.Contains(socket.Local) && to.Contains(socket.Remote))
-            ?.User;
-        if (user == ownId)
+            .FirstOrDefault(socket => from.Contains(socket.Local) && to.Contains(socket.Remote));
+        if (found?.User != ownId)
         {
-            return PeerUser.Own;
+            return found?.User == RootId ? PeerUser.Root : PeerUser.Other;
         }
 
-        return user == RootId ? PeerUser.Root : PeerUser.Other;
+        // Where the id proves nothing, the right to list the files of the client's process does.
+        var isOwn = !UserNamespace.IsAmbiguous(ownId)
+            || ClientProcesses.FindHolder(found) is not null;
+        return isOwn ? PeerUser.Own : PeerUser.Other;
     }
 
     /// <summary>Looks a socket of this process up. Some systems have the tables, but leave them

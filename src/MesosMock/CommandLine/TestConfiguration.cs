@@ -67,13 +67,15 @@ internal static class TestConfiguration
     }
 
     /// <summary>Gives the test access to the control API that no fault can block. A test has no
-    /// credential and no certificate, so it gets a token if the mock requires either.</summary>
+    /// credential and no certificate, so it gets a token if the mock requires either, or may not
+    /// know it as the owner.</summary>
     public static Settings Open(Settings settings)
     {
         var server = settings.Server with { IsDrivenByTest = true, SpareControlPort = 0 };
         var isProtected = server.Tls.RequiresClientCertificate
             || server.Authentication.Credentials.Count > 0
-            || !server.Authentication.JwtSecretKey.IsEmpty;
+            || !server.Authentication.JwtSecretKey.IsEmpty
+            || PeerUsers.NeedsTokenFromOutside();
         if (!isProtected || (server.ControlToken ?? MockAddress.Token) is not null)
         {
             return settings with { Server = server };

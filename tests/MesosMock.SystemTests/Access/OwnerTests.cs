@@ -30,6 +30,9 @@ public sealed class OwnerTests : IAsyncLifetime
     private static readonly string[] Private =
         [Argument, Output, Crash, Probe, Flag, Variable, Secret, Data, Option];
 
+    // The namespace maps no user, so Linux shows all of them there as the overflow id.
+    private static readonly string[] InUserNamespace = ["unshare", "--user"];
+
     private TwoHosts _hosts = null!; // set before each test
 
     private Client Owner => new(_hosts.Owner);
@@ -177,6 +180,53 @@ public sealed class OwnerTests : IAsyncLifetime
             _hosts.AskAsync(client, Loopback + path);
     }
 
+    [TwoHostsFact]
+    public async Task The_owner_is_known_at_any_loopback_address_of_a_listener_for_both_versions()
+    {
+        await StartAsync([], "--ip", "::", "--", "sh", "-c", "sleep 600", Argument);
+
+        var (_, answer) = await _hosts.RunAsync(
+        [
+            .. _hosts.Owner, "curl", "-sS", "--noproxy", "*", "--interface", "127.0.0.2",
+            $"{Loopback}/mesosmock/v1/console", "-o", "-",
+        ]);
+
+        Assert.Contains(Argument, answer);
+    }
+
+    [TwoHostsFact]
+    public async Task In_a_user_namespace_the_children_are_the_owner_and_other_users_are_not()
+    {
+        var source = Recipe.TextOf("samples/python/framework.py");
+        await StartAsync(
+            InUserNamespace,
+            "--run-tasks", "--sandboxes", ".", "--", "python3", "-c", source, Loopback);
+
+        var request = JsonSerializer.Serialize(new { expr = ThreeRun, timeout = "1m" });
+        var running = await _hosts.AskAsync(_hosts.Owner, $"{Loopback}/mesosmock/v1/wait", request);
+        var restart = await _hosts.AskAsync(
+            _hosts.OtherUser, $"{Loopback}/mesosmock/v1/actions", BodyOf("scheduler restart"));
+
+        Assert.True(running.Status == 200, running.Body);
+        Assert.Equal(403, restart.Status);
+    }
+
+    [TwoHostsFact]
+    public async Task A_binding_outside_the_user_namespace_of_its_mock_gets_a_token()
+    {
+        var mock = _hosts.Start(
+        [
+            .. _hosts.Owner, .. InUserNamespace, MockProgram.Path,
+            "--json", "--exit-with", $"{Environment.ProcessId}",
+        ]);
+        using var started = JsonDocument.Parse(await mock.LineWithAsync("control_url"));
+        var calls = $"{started.RootElement.GetProperty("control_url")}/calls";
+        var header = $"Authorization: Bearer {started.RootElement.GetProperty("control_token")}";
+
+        Assert.Equal(401, (await _hosts.AskAsync(_hosts.OtherUser, calls)).Status);
+        Assert.Equal(200, (await _hosts.AskAsync(_hosts.Owner, calls, body: null, header)).Status);
+    }
+
     /// <summary>JSON has bytes in base64, and a snapshot has them as they are.</summary>
     private static bool Has(string answers, string text) =>
         answers.Contains(text, StringComparison.Ordinal)
@@ -191,11 +241,11 @@ public sealed class OwnerTests : IAsyncLifetime
 
     private static string BodyOf(string action) => JsonSerializer.Serialize(new { action });
 
-    private async Task<BackgroundProgram> StartAsync(string[] variables, params string[] arguments)
+    private async Task<BackgroundProgram> StartAsync(string[] wrapper, params string[] arguments)
     {
         var mock = _hosts.Start(
         [
-            .. _hosts.Owner, "env", .. variables, MockProgram.Path, "--headless", "--like-mesos",
+            .. _hosts.Owner, "env", .. wrapper, MockProgram.Path, "--headless", "--like-mesos",
             .. arguments,
         ]);
         await mock.LineWithAsync("listening on ");
