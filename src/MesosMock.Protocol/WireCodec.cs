@@ -153,11 +153,14 @@ internal enum WireFormat
 
 /// <summary>Why a body could not be read as a message.</summary>
 /// <param name="Kind">The step that failed.</param>
-/// <param name="Detail">
+/// <param name="Text">
 /// Mesos's error text without its beginning, which names the step. Empty for protobuf.
 /// </param>
-internal readonly record struct WireError(WireErrorKind Kind, string Detail)
+internal readonly record struct WireError(WireErrorKind Kind, ErrorText Text)
 {
+    /// <summary>The error as Mesos words it; empty if there is none.</summary>
+    public string Detail => Text?.Sent ?? "";
+
     /// <summary>The error of every protobuf body that cannot be read.</summary>
     internal static WireError BadProtobuf => new(WireErrorKind.Protobuf, "");
 

@@ -13,6 +13,13 @@ internal readonly record struct CallReply(
     /// <summary>200 without a body: the call was carried out.</summary>
     public static CallReply Done => new(200, "");
 
+    /// <summary>The <see cref="Protocol.ErrorText.Kept"/> form of the body.</summary>
+    public string KeptBody
+    {
+        get => field ?? Body;
+        init;
+    }
+
     /// <summary>Whether the call succeeded.</summary>
     public bool IsSuccess => Status < 300;
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace MesosMock.EndToEndTests;
@@ -55,7 +56,9 @@ internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsync
     }
 
     public static async Task<OwnMaster> StartAsync(
-        TimeProvider time, Func<MasterServerOptions, MasterServerOptions>? configure)
+        TimeProvider time,
+        Func<MasterServerOptions, MasterServerOptions>? configure,
+        ILoggerFactory? loggers = null)
     {
         var options = new MasterServerOptions
         {
@@ -64,7 +67,7 @@ internal sealed class OwnMaster(MasterServer server, TimeProvider time) : IAsync
             Cluster = new() { Seed = 1 },
         };
         var server = await MasterServer.StartAsync(
-            configure?.Invoke(options) ?? options, NullLoggerFactory.Instance, time);
+            configure?.Invoke(options) ?? options, loggers ?? NullLoggerFactory.Instance, time);
         return new(server, time);
     }
 }

@@ -56,7 +56,7 @@ internal static class RecordEmitter
 
     private static void EmitClass(CodeWriter code, WireMessage message, string interfaces)
     {
-        code.Open($"internal sealed record {message.TypeName} : {interfaces}");
+        code.Open($"internal sealed partial record {message.TypeName} : {interfaces}");
         foreach (var field in message.Fields)
         {
             if (field.IsTracked)

@@ -19,7 +19,7 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
 
     /// <summary>Parses a whole JSON text.</summary>
     /// <returns>Null and the tree, or the error.</returns>
-    public static string? Parse(ReadOnlySpan<byte> text, out JsonNode root)
+    public static ErrorText? Parse(ReadOnlySpan<byte> text, out JsonNode root)
     {
         var parser = new LenientParser(text);
         if (!parser.TryParseValue(DepthMax, out root))
@@ -30,7 +30,10 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
             }
 
             var line = parser.cursor.Line;
-            return $"syntax error at line {line} near: {parser.cursor.ReadRestOfLine()}";
+            var place = PlaceAfter(text[..Math.Max(0, parser.cursor.Position - 1)]);
+            return new(
+                $"syntax error at line {line} near: {parser.cursor.ReadRestOfLine()}",
+                $"syntax error at {place}");
         }
 
         var textEnd = text.LastIndexOfAnyExcept(" \t\n\r"u8) + 1;
@@ -40,15 +43,20 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
             return null;
         }
 
-        const string Trailing = "Parsed JSON included non-whitespace trailing characters: ";
-        if (position < textEnd)
-        {
-            return Trailing + Encoding.UTF8.GetString(text[position..textEnd]);
-        }
-
-        // The text is a number and blanks, and the parser has read the first blank to find the end
+        // If the text is a number and blanks, the parser has read the first blank to find the end
         // of the number. Mesos reports that as an error, too.
-        return Trailing + Encoding.UTF8.GetString(text[position..]);
+        const string Trailing = "Parsed JSON included non-whitespace trailing characters";
+        var rest = position < textEnd ? text[position..textEnd] : text[position..];
+        return new(
+            $"{Trailing}: {Encoding.UTF8.GetString(rest)}",
+            $"{Trailing} at {PlaceAfter(text[..position])}");
+    }
+
+    private static string PlaceAfter(ReadOnlySpan<byte> before)
+    {
+        var line = before.Count((byte)'\n') + 1;
+        var ofLine = before[(before.LastIndexOf((byte)'\n') + 1)..];
+        return $"line {line}, column {Encoding.UTF8.GetCharCount(ofLine) + 1}";
     }
 
     private bool TryParseValue(int depthLeft, out JsonNode node)

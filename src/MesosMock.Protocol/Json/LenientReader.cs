@@ -94,7 +94,7 @@ internal sealed class LenientConverter
     public FieldDescriptor? InvalidField { get; private set; }
 
     /// <summary>Writes the object's known members as fields of the message.</summary>
-    public string? Convert(
+    public ErrorText? Convert(
         MessageDescriptor descriptor, JsonNode node, ref ProtobufOutput output)
     {
         foreach (var (name, value) in node.Members)
@@ -115,7 +115,7 @@ internal sealed class LenientConverter
         return null;
     }
 
-    private string? WriteField(
+    private ErrorText? WriteField(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output) => node.Kind switch
         {
             JsonNodeKind.Null => null,
@@ -126,7 +126,7 @@ internal sealed class LenientConverter
             _ => WriteNumber(field, node, ref output),
         };
 
-    private string? WriteObject(
+    private ErrorText? WriteObject(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         if (field.Message is not { } getDescriptor)
@@ -145,7 +145,7 @@ internal sealed class LenientConverter
         return error;
     }
 
-    private string? WriteMap(
+    private ErrorText? WriteMap(
         int number, MessageDescriptor entry, JsonNode node, ref ProtobufOutput output)
     {
         foreach (var (key, value) in node.Members)
@@ -165,7 +165,7 @@ internal sealed class LenientConverter
 
     /// <summary>Converts a JSON array to a repeated field. Nested arrays are flattened into the
     /// same field.</summary>
-    private string? WriteArray(
+    private ErrorText? WriteArray(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         if (!field.IsRepeated)
@@ -226,7 +226,7 @@ internal sealed class LenientConverter
         }
     }
 
-    private string? WriteString(
+    private ErrorText? WriteString(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         switch (field.Kind)
@@ -248,7 +248,7 @@ internal sealed class LenientConverter
         }
     }
 
-    private static string? WriteBytes(
+    private static ErrorText? WriteBytes(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         if (LenientBase64.TryDecode(node.Text, out var bytes, out var problem))
@@ -257,11 +257,13 @@ internal sealed class LenientConverter
             return null;
         }
 
-        return $"Failed to base64 decode bytes field '{field.Name}': {problem}";
+        var failure = $"Failed to base64 decode bytes field '{field.Name}'";
+        return new($"{failure}: {problem}", failure);
     }
 
     /// <summary>Unknown enum values are dropped, unless the field is required.</summary>
-    private static string? WriteEnum(FieldDescriptor field, string name, ref ProtobufOutput output)
+    private static ErrorText? WriteEnum(
+        FieldDescriptor field, string name, ref ProtobufOutput output)
     {
         var descriptor = field.Enum!.Invoke(); // every enum field has one
         if (descriptor.TryFind(name, out var number))
@@ -271,11 +273,14 @@ internal sealed class LenientConverter
         }
 
         IgnoredNames.PassOver();
-        return field.Label == FieldLabel.Required ? $"Failed to find enum for '{name}'" : null;
+        const string Failure = "Failed to find enum for";
+        return field.Label == FieldLabel.Required
+            ? new($"{Failure} '{name}'", $"{Failure} the value of field '{field.Name}'")
+            : null;
     }
 
     /// <summary>A number or a boolean in a string is parsed as a JSON text of its own.</summary>
-    private string? WriteParsed(
+    private ErrorText? WriteParsed(
         FieldDescriptor field, JsonNode node, ref ProtobufOutput output)
     {
         var isBool = field.Kind == FieldKind.Bool;
@@ -292,7 +297,10 @@ internal sealed class LenientConverter
 
         var text = Encoding.UTF8.GetString(node.Text);
         var kind = isBool ? "boolean" : "number";
-        return $"Failed to parse '{text}' as a JSON {kind} for field '{field.Name}': {problem}";
+        var wanted = $"as a JSON {kind} for field '{field.Name}'";
+        return new(
+            $"Failed to parse '{text}' {wanted}: {problem.Sent}",
+            $"Failed to parse a string {wanted}");
     }
 
     private static bool IsExpected(JsonNodeKind kind, bool isBool) => isBool

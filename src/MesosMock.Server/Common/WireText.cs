@@ -15,6 +15,10 @@ internal static class WireText
         return Encoding.UTF8.GetString(buffer.WrittenSpan);
     }
 
+    /// <summary>The same without the message's secrets, since anybody may read the log.</summary>
+    public static string ForLog<T>(T message)
+        where T : IWireMessage<T> => Of(OwnerGuard.TaskSecrets.MaskIn(message));
+
     /// <summary>Parses a protobuf message from JSON; null if the text is not such a
     /// message.</summary>
     public static T? Read<T>(string json)

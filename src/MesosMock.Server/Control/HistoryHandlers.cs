@@ -27,10 +27,7 @@ internal sealed class HistoryHandlers(EndpointServices services)
         var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Simulator, selector));
         var hidesSecrets = tasks is not [] && !services.IsOwner(context);
         return ControlAnswer.Create(
-            json => json.WriteObjects("tasks", tasks, task => Write(task, InfoOf(task), json)));
-
-        TaskInfo InfoOf(TaskView task) =>
-            hidesSecrets ? OwnerGuard.TaskSecrets.MaskIn(task.Info) : task.Info;
+            json => json.WriteObjects("tasks", tasks, task => Write(task, hidesSecrets, json)));
     }
 
     public async Task<ControlAnswer?> CallsAsync(HttpContext context)
@@ -75,8 +72,9 @@ internal sealed class HistoryHandlers(EndpointServices services)
         return [.. tasks.OrderBy(task => task.LaunchedAt.Ticks).Select(task => task.View)];
     }
 
-    private static void Write(TaskView task, TaskInfo info, Utf8JsonWriter json)
+    private static void Write(TaskView task, bool hidesSecrets, Utf8JsonWriter json)
     {
+        var info = hidesSecrets ? OwnerGuard.TaskSecrets.MaskIn(task.Info) : task.Info;
         json.WriteString("id"u8, task.Id.Value);
         json.WriteString("name"u8, info.Name);
         json.WriteString("state"u8, EnumNames<TaskState>.Name(task.State));
@@ -96,7 +94,8 @@ internal sealed class HistoryHandlers(EndpointServices services)
         json.WriteStartArray("statuses"u8);
         foreach (var state in task.History)
         {
-            json.WriteRawValue(WireText.Of(state.Status), skipInputValidation: true);
+            var status = hidesSecrets ? OwnerGuard.TaskSecrets.MaskIn(state.Status) : state.Status;
+            json.WriteRawValue(WireText.Of(status), skipInputValidation: true);
         }
 
         json.WriteEndArray();

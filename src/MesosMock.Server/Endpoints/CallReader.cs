@@ -56,7 +56,7 @@ internal sealed class CallReader(
     {
         services.Traffic.End(context, message: null, streamId, refusal, framework: null);
         services.Logger.RequestRefused(
-            context.Request.Method, context.Request.Path, refusal.Status, refusal.Body);
+            context.Request.Method, context.Request.Path, refusal.Status, refusal.KeptBody);
         return PlainResponse.SendReply(context, refusal);
     }
 
@@ -114,16 +114,17 @@ internal sealed class CallReader(
         inspect?.Invoke(context, new(bytes, mistake, status) { IsJson = isJson });
     }
 
-    private static CallReply BadRequest(string text, bool isAboutUuid)
+    private static CallReply BadRequest(ErrorText text, bool isAboutUuid)
     {
-        var reply = CallReply.BadRequest(text);
+        var reply = CallReply.BadRequest(text.Sent) with { KeptBody = text.Kept };
         return isAboutUuid ? reply with { Content = new ReplyContent.InvalidUuid() } : reply;
     }
 
-    private static string Describe(WireError error) => error.Kind switch
+    private static ErrorText Describe(WireError error) => error.Kind switch
     {
-        WireErrorKind.Syntax => $"Failed to parse body into JSON: {error.Detail}",
-        WireErrorKind.Conversion => $"Failed to convert JSON into Call protobuf: {error.Detail}",
+        WireErrorKind.Syntax => error.Text.Map(why => $"Failed to parse body into JSON: {why}"),
+        WireErrorKind.Conversion =>
+            error.Text.Map(why => $"Failed to convert JSON into Call protobuf: {why}"),
         _ => "Failed to parse body into Call protobuf",
     };
 }

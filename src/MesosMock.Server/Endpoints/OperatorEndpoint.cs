@@ -78,7 +78,7 @@ internal sealed class OperatorEndpoint(EndpointServices services)
     {
         if (services.Logger.IsEnabled(LogLevel.Trace))
         {
-            services.Logger.OperatorCalled(WireText.Of(call));
+            services.Logger.OperatorCalled(WireText.ForLog(call));
         }
 
         var reply = RefuseIfForbidden(context, call)

@@ -113,7 +113,7 @@ internal static class FormJson
     {
         if (LenientParser.Parse(Encoding.UTF8.GetBytes(text), out var root) is { } error)
         {
-            return error;
+            return error.Sent;
         }
 
         return root.Kind == kind ? null : "Unexpected JSON type parsed";

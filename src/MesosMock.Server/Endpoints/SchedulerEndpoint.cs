@@ -161,7 +161,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
         var streamId = StreamIdOf(context);
         if (services.Logger.IsEnabled(LogLevel.Trace))
         {
-            services.Logger.CallReceived(streamId ?? "", WireText.Of(call));
+            services.Logger.CallReceived(streamId ?? "", WireText.ForLog(call));
         }
 
         _watch.InspectOperations(context, call, streamId);
@@ -234,7 +234,7 @@ internal sealed class SchedulerEndpoint(EndpointServices services)
             context.RequestAborted.IsCancellationRequested || refusal.Body.Length == 0;
         if (!hasBrokenOff)
         {
-            await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.Body)
+            await ObserveAsync(new SeenRequest.Malformed(streamId, refusal.Status, refusal.KeptBody)
             {
                 IsAboutUuid = refusal.Content is ReplyContent.InvalidUuid,
             });

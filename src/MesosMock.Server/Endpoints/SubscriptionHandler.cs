@@ -42,7 +42,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             stream,
             output,
             new TrafficMessage.OfScheduler(call),
-            () => WireText.Of(call),
+            () => WireText.ForLog(call),
             opening);
     }
 
@@ -65,7 +65,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             stream,
             output,
             new TrafficMessage.OfOperator(call),
-            () => WireText.Of(call),
+            () => WireText.ForLog(call),
             new Command.Watch(streamId));
     }
 
@@ -82,7 +82,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
             stream,
             output,
             call: null,
-            () => WireText.Of(call),
+            () => WireText.ForLog(call),
             new Command.Executor(agent, streamId, call));
     }
 

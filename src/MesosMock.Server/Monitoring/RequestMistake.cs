@@ -151,13 +151,13 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
             Topic = first[(first.LastIndexOf('.') + 1)..],
         },
         { InvalidField: { } field } =>
-            new(RequestFlaw.WrongValue, Clean(error.Detail, SentenceLengthMax), AdviseOn(field))
+            new(RequestFlaw.WrongValue, Clean(error.Text.Kept, SentenceLengthMax), AdviseOn(field))
             {
                 Topic = field.Name,
             },
         _ => new(
             RequestFlaw.Syntax,
-            Clean(error.Detail, SentenceLengthMax),
+            Clean(error.Text.Kept, SentenceLengthMax),
             "send one JSON object, or protobuf with its Content-Type"),
     };
 
@@ -192,7 +192,10 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
 
         var place = unknown.Field is "" ? "a call" : $"\"{unknown.Field}\"";
         var remedy = $"{place} has no such {(unknown.IsValue ? "value" : "field")} in this Mesos";
-        return new(RequestFlaw.Unknown, $"ignored {Quote(unknown)}", remedy);
+
+        // A value that resembles no valid name may be anything, such as a secret.
+        var ignored = unknown.IsValue ? $"the value of {place}" : Quote(unknown);
+        return new(RequestFlaw.Unknown, $"ignored {ignored}", remedy);
     }
 
     /// <param name="operation">An operation that the master ignores, since its type is missing or

@@ -242,7 +242,12 @@ internal sealed class ProcessHost : IAsyncDisposable
             {
                 kill.ThrowIfCancellationRequested();
                 errors.WriteLine(failure);
-                var masked = SecretsOf(start.Program).MaskOutput(failure);
+
+                // The query of a signed URL is its password.
+                var kept = fetch.Uri.Split('?', 2) is [_, var query]
+                    ? failure.Replace($"?{query}", "", StringComparison.Ordinal)
+                    : failure;
+                var masked = SecretsOf(start.Program).MaskOutput(kept);
                 return new(start.Process, Status: 0, masked, IsOfFetch: true);
             }
         }

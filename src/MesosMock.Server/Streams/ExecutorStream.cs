@@ -23,7 +23,7 @@ internal sealed class ExecutorStream(
         return buffer.Frame();
     }
 
-    protected override string TextOf(object record) => WireText.Of((Event)record);
+    protected override string TextOf(object record) => WireText.ForLog((Event)record);
 
     protected override bool IsFirst(object record) => ((Event)record).Type == EventType.Subscribed;
 }

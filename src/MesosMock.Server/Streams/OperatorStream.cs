@@ -65,7 +65,8 @@ internal sealed class OperatorStream(
         return frame;
     }
 
-    protected override string TextOf(object record) => WireText.Of(((OperatorRecord)record).Event);
+    protected override string TextOf(object record) =>
+        WireText.ForLog(((OperatorRecord)record).Event);
 
     protected override bool IsFirst(object record) => false; // the snapshot is first
 

@@ -98,7 +98,7 @@ internal sealed class SchedulerStream(
         return frame;
     }
 
-    protected override string TextOf(object record) => WireText.Of(EventOf(record));
+    protected override string TextOf(object record) => WireText.ForLog(EventOf(record));
 
     protected override bool IsFirst(object record) =>
         EventOf(record).Type == EventType.Subscribed;

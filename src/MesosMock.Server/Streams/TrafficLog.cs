@@ -240,7 +240,7 @@ internal sealed class TrafficLog(TimeProvider time) : IClusterTraffic
             Format = pending.Format,
             Size = pending.Size,
             Status = reply.Status,
-            Answer = reply.Body,
+            Answer = reply.KeptBody,
             Latency = time.GetElapsedTime(pending.Start),
             Headers = hidesHeaders ? [] : ListHeaders(context.Request.Headers),
             Body = isForeign ? [] : pending.Head,

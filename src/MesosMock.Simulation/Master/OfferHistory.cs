@@ -111,7 +111,7 @@ internal sealed class OfferUse
 
 /// <summary>A launch that the master refused with a terminal status update.</summary>
 /// <param name="Task">The task, which never existed.</param>
-/// <param name="Message">The message of the update.</param>
+/// <param name="Message">The message of the update, without the values that it quotes.</param>
 /// <param name="Framework">The framework.</param>
 /// <param name="At">When the launch was refused.</param>
 internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Framework, Instant At)

@@ -11,30 +11,8 @@ internal static class TrafficCopies
         codec.Number<long>(source.Acknowledgements),
         codec.Number<long>(source.Events));
 
-    public static TrafficRecord Of(ViewCodec codec, TrafficRecord? source) => new()
-    {
-        Sequence = codec.Number(source?.Sequence),
-        Missed = codec.Number(source?.Missed),
-#pragma warning disable RS0030 // The time is only copied; no clock is read here.
-        Time = new(codec.Number(source?.Time.UtcTicks), TimeSpan.Zero),
-#pragma warning restore RS0030
-        IsCall = codec.Flag(source?.IsCall),
-        Path = codec.Text(source?.Path),
-        StreamId = codec.TextOrNull(source?.StreamId),
-        Framework = codec.TextOrNull(source?.Framework),
-        Format = codec.Number(source?.Format),
-        Size = codec.Number(source?.Size),
-        Status = codec.Number(source?.Status),
-        Answer = codec.Text(source?.Answer),
-        Latency = codec.Number(source?.Latency),
-        Headers = codec.List(source?.Headers, RecordCopies.Of),
-        Body = codec.Memory(codec.Private(source?.Body) ?? default),
-        Message = CopyTrafficMessage(codec, source?.Message),
-        Interference = codec.PartOrNull(source?.Interference, CopyInterference),
-        Method = codec.TextOrNull(source?.Method),
-        Target = codec.TextOrNull(source?.Target),
-        Note = codec.PartOrNull(source?.Note, CopyRequestNote),
-    };
+    public static TrafficRecord Of(ViewCodec codec, TrafficRecord? source) =>
+        CopyRecord(codec, codec.HidesPrivateParts ? source?.WithoutPrivateParts() : source);
 
     public static RequestNote CopyRequestNote(ViewCodec codec, RequestNote? source) => new(
         codec.Number(source?.Kind),
@@ -68,6 +46,31 @@ internal static class TrafficCopies
         codec.List(source?.Breakpoints, CopyBreakpoint),
         codec.NumberOrNull(source?.Current),
         codec.Flag(source?.IsAtMessage));
+
+    private static TrafficRecord CopyRecord(ViewCodec codec, TrafficRecord? source) => new()
+    {
+        Sequence = codec.Number(source?.Sequence),
+        Missed = codec.Number(source?.Missed),
+#pragma warning disable RS0030 // The time is only copied; no clock is read here.
+        Time = new(codec.Number(source?.Time.UtcTicks), TimeSpan.Zero),
+#pragma warning restore RS0030
+        IsCall = codec.Flag(source?.IsCall),
+        Path = codec.Text(source?.Path),
+        StreamId = codec.TextOrNull(source?.StreamId),
+        Framework = codec.TextOrNull(source?.Framework),
+        Format = codec.Number(source?.Format),
+        Size = codec.Number(source?.Size),
+        Status = codec.Number(source?.Status),
+        Answer = codec.Text(source?.Answer),
+        Latency = codec.Number(source?.Latency),
+        Headers = codec.List(source?.Headers, RecordCopies.Of),
+        Body = codec.Memory(source?.Body ?? default),
+        Message = CopyTrafficMessage(codec, source?.Message),
+        Interference = codec.PartOrNull(source?.Interference, CopyInterference),
+        Method = codec.TextOrNull(source?.Method),
+        Target = codec.TextOrNull(source?.Target),
+        Note = codec.PartOrNull(source?.Note, CopyRequestNote),
+    };
 
     private static BreakpointView CopyBreakpoint(ViewCodec codec, BreakpointView? source) => new(
         codec.Number(source?.Number),

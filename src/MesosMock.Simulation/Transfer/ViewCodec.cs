@@ -317,12 +317,15 @@ internal abstract class ViewCodec
             return read;
         }
 
-        if (IsWriting)
+        if (IsWriting && Secrets is not null)
+        {
+            CopyBlock(Secrets.EncodeMasked(value!)); // null only when reading
+        }
+        else if (IsWriting)
         {
             _message.ResetWrittenCount();
-            WireCodec.Write(value!, WireFormat.Protobuf, _message); // null only when reading
-            var bytes = _message.WrittenSpan;
-            CopyBlock(Secrets is null ? bytes : Secrets.MaskIn(bytes, T.Descriptor));
+            WireCodec.Write(value!, WireFormat.Protobuf, _message); // as above
+            CopyBlock(_message.WrittenSpan);
         }
 
         return value!; // as above

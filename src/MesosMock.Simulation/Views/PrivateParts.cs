@@ -4,6 +4,12 @@ namespace MesosMock.Simulation.Views;
 /// and output; <see cref="TaskSecrets"/> masks the rest.</summary>
 internal static class PrivateParts
 {
+    private static readonly HashSet<string> PublicHeaders = new(StringComparer.OrdinalIgnoreCase)
+    {
+        "Accept", "Accept-Encoding", "Connection", "Content-Encoding", "Content-Length",
+        "Content-Type", "Expect", "Host", "Mesos-Stream-Id", "Transfer-Encoding", "User-Agent",
+    };
+
     /// <summary>The line that stands in place of the framework's output.</summary>
     public static string Note { get; } = OnlyOwnerMay("see the framework's command and output");
 
@@ -37,12 +43,28 @@ internal static class PrivateParts
     public static ActionStory WithoutPrivateParts(this ActionStory story) =>
         story with { Steps = [.. story.Steps.Where(step => !IsPrivate(step))] };
 
-    /// <summary>Of the messages that can be held, only calls describe tasks.</summary>
     public static HeldMessageView WithoutPrivateParts(
-        this HeldMessageView held, TaskSecrets secrets) =>
-        held.Message is TrafficMessage.OfScheduler { Call: var call }
-            ? held with { Message = new TrafficMessage.OfScheduler(secrets.MaskIn(call)) }
-            : held;
+        this HeldMessageView held, TaskSecrets secrets) => held.Message switch
+        {
+            TrafficMessage.OfScheduler { Call: var call } =>
+                held with { Message = new TrafficMessage.OfScheduler(secrets.MaskIn(call)) },
+            TrafficMessage.ToScheduler { Event: var sent } =>
+                held with { Message = new TrafficMessage.ToScheduler(secrets.MaskIn(sent)) },
+            _ => held,
+        };
+
+    /// <summary>Leaves out what a request has beside its call, which is masked where it is
+    /// written.</summary>
+    public static TrafficRecord WithoutPrivateParts(this TrafficRecord record) => record with
+    {
+        Body = default,
+        Target = record.Target?.Split('?', '#')[0],
+        Headers = [.. record.Headers.Select(MaskUnlessPublic)],
+    };
+
+    private static KeyValuePair<string, string> MaskUnlessPublic(
+        KeyValuePair<string, string> header) =>
+        PublicHeaders.Contains(header.Key) ? header : new(header.Key, TaskSecrets.Mask);
 
     private static bool IsPrivate(StoryStep step) => step.Kind == StoryStepKind.Output;
 }

@@ -3,6 +3,7 @@ using MesosMock.Protocol;
 using MesosMock.Protocol.Descriptors;
 using MesosMock.Protocol.Protobuf;
 using MesosMock.Protocol.V1;
+using SchedulerEvent = MesosMock.Protocol.V1.Scheduler.Event;
 
 namespace MesosMock.Simulation.Views;
 
@@ -15,31 +16,47 @@ internal sealed class TaskSecrets(Func<CommandInfo, CommandInfo> maskCommand)
     public const string Mask = "***";
 
     private const string Command = "mesos.v1.CommandInfo";
+    private const string Uuid = "mesos.v1.UUID";
 
     // A tag has the wire type in its low bits, and above them the number of the field.
     private const int WireTypeBits = 3;
 
-    private static readonly HashSet<(string Message, string Field)> SecretFields =
+    // Of the texts, only these are secrets. All bytes are, except for UUIDs.
+    private static readonly HashSet<(string Message, string Field)> SecretTexts =
     [
         ("mesos.v1.Environment.Variable", "value"),
-        ("mesos.v1.Secret.Value", "data"),
         ("mesos.v1.Credential", "secret"),
-        ("mesos.v1.TaskInfo", "data"),
-        ("mesos.v1.ExecutorInfo", "data"),
     ];
 
     public T MaskIn<T>(T message)
-        where T : IWireMessage<T> => Decode<T>(MaskIn(Encode(message), T.Descriptor));
+        where T : IWireMessage<T> => Decode<T>(EncodeMasked(message));
 
-    /// <param name="protobuf">A message as <see cref="WireCodec"/> writes it.</param>
-    /// <param name="type">The type of the message.</param>
-    public ReadOnlySpan<byte> MaskIn(ReadOnlySpan<byte> protobuf, MessageDescriptor type)
+    /// <returns>The masked message in protobuf.</returns>
+    public ReadOnlySpan<byte> EncodeMasked<T>(T message)
+        where T : IWireMessage<T>
     {
+        var whole = message is SchedulerEvent sent ? Encode(Unquote(sent)) : Encode(message);
         var masked = new ArrayBufferWriter<byte>();
         var output = new ProtobufOutput(masked);
-        Copy(protobuf, type, ref output);
+        Copy(whole, T.Descriptor, ref output);
         output.Flush();
         return masked.WrittenSpan;
+    }
+
+    /// <summary>A fault may have taken the message out of an update.</summary>
+    private static SchedulerEvent Unquote(SchedulerEvent sent) =>
+        sent.Update is { Status: { Message.Length: > 0, KeptMessage: { } kept } status } update
+            ? sent with { Update = update with { Status = status with { Message = kept } } }
+            : sent;
+
+    private static bool IsSecret(MessageDescriptor type, FieldDescriptor field)
+    {
+        if (field is not { Kind: FieldKind.Bytes, Message: null })
+        {
+            return SecretTexts.Contains((type.Name, field.Name));
+        }
+
+        return type.Name != Uuid && !field.Name.EndsWith("uuid", StringComparison.Ordinal);
     }
 
     private static ReadOnlySpan<byte> Encode<T>(T message)
@@ -51,10 +68,14 @@ internal sealed class TaskSecrets(Func<CommandInfo, CommandInfo> maskCommand)
     }
 
     private static T Decode<T>(ReadOnlySpan<byte> protobuf)
-        where T : IWireMessage<T> =>
-        WireCodec.TryRead<T>(protobuf, WireFormat.Protobuf, out var read, out _)
+        where T : IWireMessage<T>
+    {
+        // A call in JSON may be nested more deeply than a master allows in protobuf.
+        var input = new ProtobufInput(protobuf, depthMax: int.MaxValue);
+        return T.TryReadProtobuf(ref input, out var read)
             ? read
             : throw new FormatException($"this is no {typeof(T).Name}");
+    }
 
     private ReadOnlySpan<byte> MaskWords(Bytes command) =>
         Encode(maskCommand(Decode<CommandInfo>(command.Span)));
@@ -85,7 +106,7 @@ internal sealed class TaskSecrets(Func<CommandInfo, CommandInfo> maskCommand)
     private void CopyBlock(
         Bytes block, MessageDescriptor type, FieldDescriptor field, ref ProtobufOutput output)
     {
-        if (SecretFields.Contains((type.Name, field.Name)))
+        if (IsSecret(type, field))
         {
             output.String(field.Number, Mask);
         }

@@ -185,6 +185,21 @@ public sealed class FetchTests : IDisposable
     }
 
     [LinuxFact(Linux.Processes)]
+    public async Task The_journal_names_a_failed_download_without_the_signature_of_its_URL()
+    {
+        await using var server = new CannedServer(_ => "404 Not Found\r\n\r\n");
+        await using var scheduler = await StartAsync();
+        var url = $"http://127.0.0.1:{server.Port}/a";
+
+        await scheduler.LaunchAsync(Shell("true", Uris(UriOf($"{url}?sig=zebra", "a"))));
+        await scheduler.UpdateAsync("TASK_FAILED");
+
+        var (_, journal) = await scheduler.Control.ReadAsync("journal");
+        Assert.Contains(url, journal);
+        Assert.DoesNotContain("zebra", journal);
+    }
+
+    [LinuxFact(Linux.Processes)]
     public async Task The_fetcher_does_not_pass_URL_credentials_to_another_server_on_a_redirect()
     {
         await using var echo = new CannedServer(head => $"200 OK\r\n\r\n{head}");

@@ -76,9 +76,12 @@ internal sealed class RealScheduler(Subscriber framework, RawControl control) : 
         {{{string.Join(',', members.Select((each, i) => TaskOf($"t{i}", each)))}}}]} } }
         """);
 
+    public async Task TakeOfferAsync() =>
+        Offer = (await NextAsync("OFFERS")).GetProperty("offers").GetProperty("offers")[0];
+
     public async Task AcceptAsync(Func<string> operations)
     {
-        Offer = (await NextAsync("OFFERS")).GetProperty("offers").GetProperty("offers")[0];
+        await TakeOfferAsync();
         await CallAsync($$$"""
             "type":"ACCEPT","accept":{"offer_ids":[{"value":"{{{Offer.Id("id")}}}"}],
             "operations":[{{{operations()}}}],"filters":{"refuse_seconds":0}}

@@ -10,11 +10,10 @@ public sealed class FindingTextTests
         @"[A-Z]\w+ \{ ([A-Z]\w+ = |\})|MesosMock\.\w+\.|System\.\w+|\w`\d\[";
 
     [Theory]
-    [InlineData(0, "cpus:0.1;mem:32", "768", "command.value \"512\", but the launch has \"768\"")]
-    [InlineData(900, "mem:32;cpus:0.1", "768", "x512\", but the launch has …x")]
-    [InlineData(0, "cpus:0.1;mem:64", "512", "mem:32, but the launch has cpus:0.1; mem:64")]
+    [InlineData("mem:32;cpus:0.1", "768", "runs with another command.value than the launch has")]
+    [InlineData("cpus:0.1;mem:64", "512", "mem:32, but the launch has cpus:0.1; mem:64")]
     public void The_lint_finding_for_a_changed_ExecutorInfo_names_the_field_that_differs(
-        int padding, string resources, string command, string expected)
+        string resources, string command, string expected)
     {
         var cluster = new LintedCluster(TestCluster.Options(), new());
         var framework = cluster.Test.Subscribe();
@@ -33,7 +32,7 @@ public sealed class FindingTextTests
             var offer = framework.Offers.Last();
             var executor = TaskStory.CustomExecutor with
             {
-                Command = new() { Value = new string('x', padding) + value },
+                Command = new() { Value = value },
                 Resources = TestFramework.ResourcesOf(size),
             };
             var task = TestFramework.TaskOf(offer, id) with { Command = null, Executor = executor };
@@ -49,7 +48,7 @@ public sealed class FindingTextTests
 
         var text = ExecutorDifference.Describe(running, ExecutorOf("new", ["b", "a"]));
 
-        Assert.Contains("command.user \"old\"", text);
+        Assert.Contains("another command.user than", text);
 
         static ExecutorInfo ExecutorOf(string user, string[] uris) => TaskStory.CustomExecutor with
         {
@@ -57,6 +56,22 @@ public sealed class FindingTextTests
             {
                 User = user,
                 Uris = [new() { Value = uris[0] }, new() { Value = uris[1] }],
+            },
+        };
+    }
+
+    [Fact]
+    public void The_lint_finding_for_a_changed_ExecutorInfo_names_a_variable_but_not_its_value()
+    {
+        var text = ExecutorDifference.Describe(ExecutorOf("old"), ExecutorOf("new"));
+
+        Assert.EndsWith(" runs with another variable DB than the launch has", text);
+
+        static ExecutorInfo ExecutorOf(string value) => TaskStory.CustomExecutor with
+        {
+            Command = new()
+            {
+                Environment = new() { Variables = [new() { Name = "DB", Value = value }] },
             },
         };
     }

@@ -121,7 +121,7 @@ public sealed class AgentEndpointTests
         Assert.Equal(
             """
             2023-11-14 22:13:21.000 Starting task web
-            2023-11-14 22:13:26.000 Task web runs: sleep 60
+            2023-11-14 22:13:26.000 Task web runs
 
             """,
             Text(Parse(output), "data"));

@@ -92,11 +92,11 @@ public sealed class CheckValidationTests
     [Theory]
     [MemberData(nameof(Checks))]
     internal void A_CheckInfo_is_validated_against_its_type(CheckInfo check, string? expected) =>
-        Assert.Equal(expected, CheckValidation.Validate(check));
+        Assert.Equal(expected, CheckValidation.Validate(check)?.Sent);
 
     [Theory]
     [MemberData(nameof(HealthChecks))]
     internal void Health_checks_are_validated_against_their_type(
         HealthCheck check, string? expected) =>
-        Assert.Equal(expected, CheckValidation.Validate(check));
+        Assert.Equal(expected, CheckValidation.Validate(check)?.Sent);
 }

@@ -234,12 +234,10 @@ internal static class SandboxText
     private static string Describe(AgentTaskView task, TaskStatusInfo status)
     {
         var id = task.Task.Id.Value;
-        var command = task.Task.Info.Command?.Value;
         return status.State switch
         {
             TaskState.Starting => $"Starting task {id}",
-            TaskState.Running when command is null => $"Task {id} runs",
-            TaskState.Running => $"Task {id} runs: {command}",
+            TaskState.Running => $"Task {id} runs",
             TaskState.Killing => $"Task {id} is being killed",
             _ => $"Task {id} ended as {EnumNames<TaskState>.Name(status.State)}",
         };

@@ -32,7 +32,7 @@ internal static class LaunchOperation
 
         var invalid = TaskValidation.FindRefusal(task, context);
         TaskErrors.NoteInvalid([task], invalid, simulator);
-        var refusal = invalid?.Message
+        var refusal = invalid?.Text
             ?? FaultInjector.Refuse(simulator.Faults.Launches, framework, task);
         if (refusal is null && EmulatedErrors.Draw(task, grant, simulator))
         {
@@ -107,14 +107,14 @@ internal static class LaunchGroupOperation
         var invalid = TaskGroupValidation.FindRefusal(group.TaskGroup, group.Executor, context);
         if (invalid is not null)
         {
-            var message = CallLimits.Cut(invalid.Message, copies: group.TaskGroup.Tasks.Count);
-            invalid = invalid with { Message = message };
+            var copies = group.TaskGroup.Tasks.Count;
+            invalid = invalid with { Text = invalid.Text.Map(why => CallLimits.Cut(why, copies)) };
         }
 
         TaskErrors.NoteInvalid(group.TaskGroup.Tasks.AsSpan(), invalid, simulator);
         var tasks = group.TaskGroup.Tasks;
         var refusal =
-            invalid?.Message ?? RefuseAny(tasks, RefuseByFault) ?? RefuseAny(tasks, DrawError);
+            invalid?.Text ?? RefuseAny(tasks, RefuseByFault) ?? RefuseAny(tasks, DrawError);
         if (refusal is null)
         {
             Launch(group, grant, simulator);
@@ -320,7 +320,7 @@ internal static class TaskErrors
     public static void SendAll(
         Repeated<TaskInfo> tasks,
         TaskStatusReason reason,
-        string message,
+        ErrorText message,
         OfferedResources grant,
         Simulator simulator)
     {
@@ -331,7 +331,7 @@ internal static class TaskErrors
     }
 
     public static void Send(
-        TaskInfo task, TaskStatusReason reason, string message, Framework framework,
+        TaskInfo task, TaskStatusReason reason, ErrorText message, Framework framework,
         Simulator simulator)
     {
         simulator.Tasks.Ends.Refused++;
@@ -339,10 +339,10 @@ internal static class TaskErrors
     }
 
     public static void SendWithState(
-        TaskInfo task, TaskState state, TaskStatusReason reason, string message,
+        TaskInfo task, TaskState state, TaskStatusReason reason, ErrorText message,
         Framework framework, Simulator simulator)
     {
-        framework.RefusedLaunch = new(task.TaskId, message, framework.Id, simulator.Now)
+        framework.RefusedLaunch = new(task.TaskId, message.Kept, framework.Id, simulator.Now)
         {
             TaskName = task.Name,
             Reason = reason,
@@ -354,7 +354,12 @@ internal static class TaskErrors
         }
 
         var status = simulator.Statuses.FromMaster(
-            task.TaskId, task.AgentId, state, reason, message);
+            task.TaskId, task.AgentId, state, reason, message.Sent);
+        if (message.Kept != message.Sent)
+        {
+            status = status with { KeptMessage = message.Kept };
+        }
+
         simulator.Metrics.CountEnd(status);
         simulator.SendUpdate(framework, status);
     }

@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -68,7 +69,7 @@ internal static class CommandValidation
 /// <c>validateCheckInfo</c> and <c>validateHealthCheck</c>).</summary>
 internal static class CheckValidation
 {
-    public static string? Validate(CheckInfo check)
+    public static ErrorText? Validate(CheckInfo check)
     {
         var error = check.Type switch
         {
@@ -90,7 +91,7 @@ internal static class CheckValidation
             ?? NonNegative(check.TimeoutSeconds, "timeout_seconds");
     }
 
-    public static string? Validate(HealthCheck check)
+    public static ErrorText? Validate(HealthCheck check)
     {
         var error = check.Type switch
         {
@@ -124,15 +125,21 @@ internal static class CheckValidation
         return CommandValidation.Validate(command, owner);
     }
 
-    private static string? ValidateHttp(HealthCheckHttpCheckInfo http) =>
-        http.Scheme is null or "http" or "https"
+    private static ErrorText? ValidateHttp(HealthCheckHttpCheckInfo http)
+    {
+        const string Unsupported = "Unsupported HTTP health check scheme";
+        return http.Scheme is null or "http" or "https"
             ? ValidatePath(http.Path, "HTTP health check")
-            : $"Unsupported HTTP health check scheme: '{http.Scheme}'";
+            : new($"{Unsupported}: '{http.Scheme}'", Unsupported);
+    }
 
-    private static string? ValidatePath(string? path, string subject) =>
-        path is null || path.StartsWith('/')
+    private static ErrorText? ValidatePath(string? path, string subject)
+    {
+        var rule = $"of {subject} must start with '/'";
+        return path is null || path.StartsWith('/')
             ? null
-            : $"The path '{path}' of {subject} must start with '/'";
+            : new($"The path '{path}' {rule}", $"The path {rule}");
+    }
 
     private static string? NonNegative(double seconds, string field) =>
         seconds < 0 ? $"Expecting '{field}' to be non-negative" : null;

@@ -5,27 +5,26 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>Names the field in which a launch's ExecutorInfo differs from that of the running
-/// executor.</summary>
+/// executor. It quotes no value but resources.</summary>
 internal static class ExecutorDifference
 {
-    // Both values of the executor's differing field must fit into one lint finding.
-    private const int ValueLengthMax = 150;
-    private const int ContextLength = 40;
+    // The resources of both executors must fit into one lint finding.
+    private const int TextLengthMax = 150;
 
     public static string Describe(ExecutorInfo running, ExecutorInfo launched)
     {
-        var (path, before, after) = Find(running, launched);
-        var start = 0;
-        if (Math.Max(before.Length, after.Length) > ValueLengthMax)
+        var executor = $"executor {running.ExecutorId.Value}";
+        if (FindField(running, launched) is { } field)
         {
-            start = Math.Max(0, before.AsSpan().CommonPrefixLength(after) - ContextLength);
+            return $"{executor} runs with another {field} than the launch has";
         }
 
-        return $"executor {running.ExecutorId.Value} runs with {path} {Excerpt(before, start)}, "
-            + $"but the launch has {Excerpt(after, start)}";
+        return $"{executor} runs with resources {PrintResources(running)}, "
+            + $"but the launch has {PrintResources(launched)}";
     }
 
-    private static Difference Find(ExecutorInfo running, ExecutorInfo launched)
+    /// <returns>Null if only the resources differ.</returns>
+    private static string? FindField(ExecutorInfo running, ExecutorInfo launched)
     {
         // Copies the new ExecutorInfo's fields into the running executor's one at a time, to find a
         // difference that a master does not ignore.
@@ -49,10 +48,12 @@ internal static class ExecutorDifference
         var changed = Array.Find(variants, variant => !ExecutorEquality.AreSame(variant, running));
         if (changed is null)
         {
-            return new(
-                "resources",
-                ResourceSet.FromWire(running.Resources).ToString(),
-                ResourceSet.FromWire(launched.Resources).ToString());
+            return null;
+        }
+
+        if (FindVariable(command, changed.Command) is { } name)
+        {
+            return $"variable {TextLengths.Clip(name, TextLengthMax)}";
         }
 
         using var before = JsonDocument.Parse(WireCodec.ToJson(running));
@@ -60,7 +61,17 @@ internal static class ExecutorDifference
         return Descend(path: "", before.RootElement, after.RootElement);
     }
 
-    private static Difference Descend(string path, JsonElement before, JsonElement after)
+    private static string? FindVariable(CommandInfo first, CommandInfo? second)
+    {
+        var differing = VariablesOf(first).ToHashSet();
+        differing.SymmetricExceptWith(VariablesOf(second));
+        return differing.Select(variable => variable.Name).Min(StringComparer.Ordinal);
+    }
+
+    private static IEnumerable<(string Name, string Value)> VariablesOf(CommandInfo? command) =>
+        (command?.Environment?.Variables ?? []).Select(one => (one.Name, one.Value ?? ""));
+
+    private static string Descend(string path, JsonElement before, JsonElement after)
     {
         if (before.ValueKind == JsonValueKind.Object && after.ValueKind == JsonValueKind.Object)
         {
@@ -75,17 +86,12 @@ internal static class ExecutorDifference
             }
         }
 
-        return new(path.TrimStart('.'), TextOf(before), TextOf(after));
+        return path.TrimStart('.');
     }
 
-    private static string TextOf(JsonElement value) =>
-        value.ValueKind == JsonValueKind.Undefined ? "(none)" : value.GetRawText();
+    private static string? TextOf(JsonElement value) =>
+        value.ValueKind == JsonValueKind.Undefined ? null : value.GetRawText();
 
-    private static string Excerpt(string text, int start)
-    {
-        var rest = start == 0 ? text : $"…{text[start..]}";
-        return rest.Length > ValueLengthMax ? $"{rest[..ValueLengthMax]}…" : rest;
-    }
-
-    private sealed record Difference(string Path, string Before, string After);
+    private static string PrintResources(ExecutorInfo executor) =>
+        TextLengths.Clip($"{ResourceSet.FromWire(executor.Resources)}", TextLengthMax);
 }

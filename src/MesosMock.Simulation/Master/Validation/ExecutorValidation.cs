@@ -67,14 +67,14 @@ internal static class ExecutorValidation
         }
 
         // Differs from Mesos: it dumps protobuf's debug text, this prints JSON.
-        var message =
-            "ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID.\n"
+        const string Incompatible =
+            "ExecutorInfo is not compatible with existing ExecutorInfo with same ExecutorID";
+        var message = $"{Incompatible}.\n"
             + $"{Rule}\nExisting ExecutorInfo:\n{WireCodec.ToJson(existing)}\n"
             + $"{Rule}\nExecutorInfo:\n{WireCodec.ToJson(executor)}\n{Rule}\n";
-        return new MasterRefusal(RefusalKind.ExecutorChanged, message)
-        {
-            Summary = ExecutorDifference.Describe(existing, executor),
-        };
+        var difference = ExecutorDifference.Describe(existing, executor);
+        var text = new ErrorText(message, $"{Incompatible}: {difference}");
+        return new MasterRefusal(RefusalKind.ExecutorChanged, text) { Summary = difference };
     }
 
     public static string? ValidateShareCgroups(ExecutorInfo executor) =>

@@ -1,13 +1,17 @@
 using System.Diagnostics.CodeAnalysis;
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
 
 /// <summary>Why the master refuses a launch or a subscription.</summary>
 /// <param name="Kind">The cause, for code to branch on; it is never sent or recorded.</param>
-/// <param name="Message">Mesos's error text.</param>
-internal sealed record MasterRefusal(RefusalKind Kind, string Message)
+/// <param name="Text">The error.</param>
+internal sealed record MasterRefusal(RefusalKind Kind, ErrorText Text)
 {
+    /// <summary>Mesos's error text, for the framework.</summary>
+    public string Message => Text.Sent;
+
     /// <summary>The duplicate task id for <see cref="RefusalKind.TaskIdInUse"/>; null for other
     /// kinds of refusal.</summary>
     public TaskId? IdInUse { get; private init; }
@@ -25,7 +29,7 @@ internal sealed record MasterRefusal(RefusalKind Kind, string Message)
 
     /// <summary>Wraps an error that has no kind of its own; null if there is no error.</summary>
     [return: NotNullIfNotNull(nameof(error))]
-    public static MasterRefusal? FromError(string? error) =>
+    public static MasterRefusal? FromError(ErrorText? error) =>
         error is null ? null : new(RefusalKind.Other, error);
 
     public static MasterRefusal DuplicateTaskId(TaskId id) =>

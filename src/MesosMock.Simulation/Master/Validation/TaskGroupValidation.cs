@@ -34,8 +34,8 @@ internal static class TaskGroupValidation
 
             if (refusal is not null)
             {
-                var message = $"Task '{task.TaskId.Value}' is invalid: {refusal.Message}";
-                return refusal with { Message = message };
+                var text = refusal.Text.Map(why => $"Task '{task.TaskId.Value}' is invalid: {why}");
+                return refusal with { Text = text };
             }
         }
 

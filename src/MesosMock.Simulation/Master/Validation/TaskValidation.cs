@@ -1,3 +1,4 @@
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Master;
@@ -69,16 +70,16 @@ internal static class TaskValidation
                 + $" {context.AgentId.Value} is expected");
     }
 
-    private static string? ValidateTimesAndChecks(TaskInfo task) => task switch
+    private static ErrorText? ValidateTimesAndChecks(TaskInfo task) => task switch
     {
         { KillPolicy.GracePeriod.Nanoseconds: < 0 } =>
             "Task's 'kill_policy.grace_period' must be non-negative",
         { MaxCompletionTime.Nanoseconds: < 0 } =>
             "Task's `max_completion_time` must be non-negative",
         { Check: { } check } when CheckValidation.Validate(check) is { } error =>
-            $"Task uses invalid check: {error}",
+            error.Map(why => $"Task uses invalid check: {why}"),
         { HealthCheck: { } check } when CheckValidation.Validate(check) is { } error =>
-            $"Task uses invalid health check: {error}",
+            error.Map(why => $"Task uses invalid health check: {why}"),
         _ => null,
     };
 

@@ -72,7 +72,7 @@ internal static class DifferenceText
         {
             VersionPart.Name => $"runs in place of {earlier}",
             VersionPart.Image when now != earlier => $"has the image \"{now}\", not \"{earlier}\"",
-            VersionPart.Command when now != earlier => OfProgram(now, earlier),
+            VersionPart.Command => OfProgram(now, earlier),
             VersionPart.Uris => "has other URIs than before",
             VersionPart.Labels => "has other labels than before",
             VersionPart.Volumes => "has other volumes than before",
@@ -84,9 +84,22 @@ internal static class DifferenceText
         return problem.About(task.Label) with { Detail = detail };
     }
 
-    public static string OfProgram(string now, string earlier) =>
-        $"runs \"{TextLengths.Clip(now, LengthMax)}\", "
-            + $"not \"{TextLengths.Clip(earlier, LengthMax)}\"";
+    /// <summary>Names only programs, since arguments and variables may be secrets.</summary>
+    public static string OfProgram(string now, string earlier)
+    {
+        var program = NameProgram(now);
+        var before = NameProgram(earlier);
+        return program is null || before is null || program == before
+            ? "has another command than before"
+            : $"runs \"{program}\", not \"{before}\"";
+    }
+
+    /// <returns>Null if the command begins by setting a variable.</returns>
+    private static string? NameProgram(string command)
+    {
+        var word = string.Concat(command.TakeWhile(character => !char.IsWhiteSpace(character)));
+        return word.Contains('=') ? null : TextLengths.Clip(word, LengthMax);
+    }
 
     private static string Time(double seconds) => SpanText.Rough(TimeSpan.FromSeconds(seconds));
 

@@ -68,7 +68,7 @@ internal sealed class LaunchInvalid : FrameworkRule
             }
 
             var id = SubjectOf(task.TaskId);
-            var cause = refusal.Summary ?? $"\"{refusal.Message}\"";
+            var cause = refusal.Summary ?? $"\"{refusal.Text.Kept}\"";
             Report(new Claim(id, $"{LabelOf(id)} was refused: {cause}", seen.Entry)
             {
                 Remedy = FindRemedy(refusal),
