@@ -12,6 +12,9 @@ internal sealed class ImportedFlags
     /// <summary>The configuration key that is derived from the quorum flag.</summary>
     public const string CountKey = "master.count";
 
+    public const string OfAgent = "these are the flags of an agent; take those of a master, and "
+        + "describe agents by [[agents]] in a configuration file";
+
     private const string TlsPrefix = "LIBPROCESS_SSL_";
 
     // Flags that are unsafe to import: the mock would displace the real master, or write where that
@@ -21,6 +24,10 @@ internal sealed class ImportedFlags
         "zk", "ip", "ip_discovery_command", "advertise_ip", "advertise_port", "hostname", "port",
         "log_dir", "external_log_file",
     ];
+
+    // The usual flags of an agent that no master has.
+    private static readonly string[] AgentFlags =
+        ["master", "containerizers", "resources", "attributes", "isolation", "launcher"];
 
     // Master flags without a default that can still be imported as keys of [master].
     private static readonly string[] FlagsWithoutDefault =
@@ -72,7 +79,7 @@ internal sealed class ImportedFlags
         var flags = EffectiveFlagsOf(saved);
         if (!isStandIn && flags.Any(flag => flag.Name is "containerizers" or "master"))
         {
-            throw new FormatException("these are the flags of an agent; take those of a master");
+            throw new FormatException(OfAgent);
         }
 
         foreach (var flag in flags.Where(flag => !flag.IsOfTls))
@@ -82,6 +89,13 @@ internal sealed class ImportedFlags
 
         AddTls([.. flags.Where(flag => flag.IsOfTls)]);
         NoteUnusable([.. saved.Where(flag => flag.Obstacle is not null)]);
+
+        // A flag that both programs have, such as log_dir, does not make the file a master's.
+        var setsAgentFlag = saved.Any(flag => flag.Value != "" && AgentFlags.Contains(flag.Name));
+        if (!isStandIn && setsAgentFlag && _keys.Count == 0)
+        {
+            throw new FormatException(OfAgent);
+        }
 
         var recognizedCount = _keys.Count + _leftOut.Count + _atDefaultCount;
         var hasNoFlags = recognizedCount == 0 || AreFieldsOfState(flags);

@@ -7,6 +7,9 @@ namespace MesosMock.Tests.Import;
 /// <summary><c>--flags-from</c>: the flags of a real master.</summary>
 public sealed class FlagsFromTests
 {
+    private const string OfAgent =
+        "the flags of an agent; take those of a master, and describe agents by [[agents]]";
+
     private const string Domain =
         """{"fault_domain": {"region": {"name": "eu"}, "zone": {"name": "eu-1"}}}""";
 
@@ -297,6 +300,11 @@ public sealed class FlagsFromTests
     [InlineData("\nMESOS_ZK='secret", "line 2 has a quote without an end")]
     [InlineData("a:\n  command: [secret", "is not YAML")]
     [InlineData("--master=zk://a/b --port=5051", "these are the flags of an agent")]
+    [InlineData("mesos-slave --master=m:5050 --log_dir=/log --resources=cpus:2", OfAgent)]
+    [InlineData("export MESOS_LOG_DIR=/log\nexec /usr/sbin/mesos-agent --work_dir=/w $@", OfAgent)]
+    [InlineData("[Service]\nExecStart=/usr/sbin/mesos-agent --ip=10.0.0.1", OfAgent)]
+    [InlineData("MESOS_MASTER=$(cat /etc/zk)\nMESOS_LOG_DIR=/log", OfAgent)]
+    [InlineData("MESOS_RESOURCES=cpus:2\nMESOS_PORT=5051", OfAgent)]
     [InlineData("\n--offer_timeout=soon", "FILE:2: offer_timeout: \"soon\" is not a duration")]
     [InlineData("--domain={}", "FILE:1: domain: is not JSON with")]
     [InlineData(
@@ -321,6 +329,19 @@ public sealed class FlagsFromTests
         var answer = await CommandLineHarness.InvokeAsync(["--flags-from", file.Path]);
 
         Assert.Equal("prod", answer.Started?.Cluster.Name);
+    }
+
+    [Theory]
+    [InlineData("mesos-agent --master=mesos-master --resources=cpus:2 --offer_timeout=1secs")]
+    [InlineData("docker run agent --master=m --resources=cpus:2 --offer_timeout=1secs")]
+    public async Task A_script_that_also_starts_an_agent_names_the_skipped_flags(string agent)
+    {
+        var answer = await InvokeAsync($"mesos-master --cluster=prod\n{agent}\n");
+
+        Assert.NotNull(answer.Started);
+        Assert.Contains(
+            "own flags: master (line 2), resources (line 2), offer_timeout (line 2)\n",
+            answer.Error);
     }
 
     private static async Task<CommandLineAnswer> InvokeAsync(string text, params string[] more)

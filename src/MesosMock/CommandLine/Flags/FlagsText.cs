@@ -11,6 +11,7 @@ internal static partial class FlagsText
 {
     private const string OldTlsPrefix = "SSL_";
     private const string Startup = "Flags at startup:";
+    private const string NotOwn = "it is not one of the master's own flags";
 
     private const string NextFlagPattern = @" --\w+=""";
 
@@ -58,7 +59,7 @@ internal static partial class FlagsText
         {
             // The parser for shell lines also reads other YAML and fragments of Compose files,
             // whose flags are list items.
-            words = new ShellFlags(text).Read();
+            return ReadShell(text);
         }
 
         var flags = FlagsOf(words);
@@ -83,6 +84,22 @@ internal static partial class FlagsText
         }
 
         return FlagsOf(words);
+    }
+
+    private static List<SavedFlag> ReadShell(string text)
+    {
+        var shell = new ShellFlags(text);
+        var flags = FlagsOf(shell.Read());
+        if (shell.StartsOnlyAgents)
+        {
+            throw new FormatException(ImportedFlags.OfAgent);
+        }
+
+        var skipped = FlagsOf(shell.SkippedWords)
+            .Select(flag => flag with { Value = "", Obstacle = NotOwn })
+            .ToList();
+        var named = skipped.DistinctBy(flag => flag.Name);
+        return [.. FindUnrecognized(text, [.. flags, .. skipped]), .. named, .. flags];
     }
 
     private static List<SavedFlag> ReadLog(string text, int startup)
@@ -195,7 +212,7 @@ internal static partial class FlagsText
                 var isOfTls = match.Groups["tls"].Success;
                 yield return new SavedFlag(name, Value: "", Line: index + 1, isOfTls)
                 {
-                    Obstacle = "it is not one of the master's own flags",
+                    Obstacle = NotOwn,
                 };
             }
         }

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
+using MesosMock.Simulation;
 
 namespace MesosMock.CommandLine;
 
@@ -49,12 +50,15 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
     private readonly ShellSubstitutions _substitutions = new(text);
     private readonly List<SavedWord> _words = [];
 
-    // The flags and variables of containers that run agents or frameworks. They are used if no
+    // The flags and variables of agents, and of containers that run frameworks. They are used if no
     // others are found.
     private readonly List<SavedWord> _otherProgramWords = [];
 
-    // Where the words of the current docker run begin; null outside of one.
-    private int? _containerStart;
+    // Where the words of the current docker run or agent begin; null outside of one.
+    private int? _commandStart;
+    private bool _isInAgent;
+    private bool _startsAgent;
+    private bool _startsMaster;
     private int _position;
     private int _line = firstLine;
     private Place _place;
@@ -73,9 +77,16 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         DockerOptions,
         DockerValue,
 
-        /// <summary>The parser is among the arguments of the master.</summary>
+        /// <summary>The parser is among the arguments of a master or an agent.</summary>
         Flags,
     }
+
+    /// <summary>Whether the text starts an agent with flags, and no master. Its variables are then
+    /// the agent's, too.</summary>
+    public bool StartsOnlyAgents => _startsAgent && !_startsMaster;
+
+    /// <summary>The words of other programs that <see cref="Read"/> has left out.</summary>
+    public List<SavedWord> SkippedWords => _words.Count > 0 ? _otherProgramWords : [];
 
     private bool CanFlagFollow => _place is Place.LineStart or Place.Flags;
 
@@ -133,6 +144,7 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         {
             ReadValue(flag, flag.Groups["name"].Value);
             _place = Place.Flags;
+            _startsMaster |= _commandStart is null;
         }
         else
         {
@@ -148,14 +160,20 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         {
             SkipDockerRun();
         }
+        else if (!IsAmongDockerOptions && IsAgent(word))
+        {
+            _place = Place.Flags;
+            _isInAgent = true;
+        }
         else
         {
             _place = FindPlaceAfter(word);
+            _startsMaster |= !_isInAgent && Master().IsMatch(word);
         }
 
-        if (IsAmongDockerOptions)
+        if (IsAmongDockerOptions || _isInAgent)
         {
-            _containerStart ??= _words.Count;
+            _commandStart ??= _words.Count;
         }
 
         UpdateOuterQuote(word);
@@ -224,24 +242,33 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
         }
     }
 
-    /// <summary>Ends a shell command, and sets its flags aside if its container runs an agent or a
-    /// framework instead of a master.</summary>
+    /// <summary>Ends a shell command, and sets its flags aside if it runs an agent or a framework
+    /// instead of a master.</summary>
     private void EndCommand()
     {
-        if (_containerStart is not { } start)
+        if (_commandStart is not { } start)
         {
             return;
         }
 
-        var containerWords = _words[start..];
-        if (containerWords.Exists(word => word.IsOfOtherProgram))
+        var own = _words[start..];
+        if (_isInAgent || own.Exists(word => word.IsOfOtherProgram))
         {
-            _otherProgramWords.AddRange(containerWords);
-            _words.RemoveRange(start, containerWords.Count);
+            _otherProgramWords.AddRange(own);
+            _words.RemoveRange(start, own.Count);
+            _startsAgent |= _isInAgent && own.Count > 0;
+        }
+        else
+        {
+            _startsMaster |= own.Count > 0;
         }
 
-        _containerStart = null;
+        _commandStart = null;
+        _isInAgent = false;
     }
+
+    private static bool IsAgent(string word) =>
+        Agent().IsMatch(word.Replace(WireNames.OldAgentWord, "agent", StringComparison.Ordinal));
 
     private Place FindPlaceAfter(string word)
     {
@@ -434,6 +461,9 @@ internal sealed partial class ShellFlags(string text, int firstLine = 1)
 
     [GeneratedRegex("""mesos-master(\.sh)?[)`]?["']?\z|\Amaster\z""")]
     private static partial Regex Master();
+
+    [GeneratedRegex("""mesos-agent(\.sh)?[)`]?["']?\z""")]
+    private static partial Regex Agent();
 
     [GeneratedRegex(@"\G[ \t]+(container[ \t]+)?(run|create)\b")]
     private static partial Regex DockerRun();
