@@ -1,6 +1,5 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using System.Text;
 
 namespace MesosMock.Hosting;
 
@@ -15,7 +14,6 @@ internal static class Clipboard
         ["wl-copy"],
         ["xclip", "-selection", "clipboard"],
         ["pbcopy"],
-        ["clip.exe"],
     ];
 
     // The console stands still for this long if a program hangs.
@@ -27,6 +25,11 @@ internal static class Clipboard
     /// <returns>Where the text went, in a few words; or null, and why it went nowhere.</returns>
     public static (string? Place, string Problem) Copy(string text)
     {
+        if (OperatingSystem.IsWindows() && WindowsClipboard.TrySet(text))
+        {
+            return ("to the clipboard", "");
+        }
+
         foreach (var program in Programs)
         {
             if (IsUsable(program[0]) && TryPipeTo(program, text, Patience))
@@ -60,9 +63,6 @@ internal static class Clipboard
             RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
-
-            // clip.exe takes the console's code page unless the text has this byte order mark.
-            StandardInputEncoding = program[0] == "clip.exe" ? Encoding.Unicode : null,
         };
         try
         {
@@ -114,8 +114,7 @@ internal static class Clipboard
         "tmux" => IsSet("TMUX"),
         "wl-copy" => IsSet("WAYLAND_DISPLAY"),
         "xclip" => IsSet("DISPLAY"),
-        "pbcopy" => OperatingSystem.IsMacOS(),
-        _ => OperatingSystem.IsWindows(),
+        _ => OperatingSystem.IsMacOS(),
     };
 
     private static bool IsSet(string variable) =>
