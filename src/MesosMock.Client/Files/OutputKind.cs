@@ -38,7 +38,12 @@ internal sealed partial record OutputKind(string Name, Func<Stream, bool> Recogn
 
     public static OutputKind Log => Matching("a log of mesosmock", LogHead);
 
-    public static OutputKind PortFile => Matching("a port file", PortLine);
+    /// <summary>A number may be anybody's, so this kind needs the mark.</summary>
+    public static OutputKind PortFile => new(
+        "the port file of a mock",
+        file => file is FileStream opened && FileMark.IsOn(opened)
+            && PortLine().IsMatch(ReadSample(file)))
+    { IsMarked = true };
 
     public static OutputKind FrameworkLog =>
         StartingWith("a framework's output that mesosmock has saved", FrameworkLogHead);
@@ -48,6 +53,9 @@ internal sealed partial record OutputKind(string Name, Func<Stream, bool> Recogn
     /// <summary>The permissions of the file; null to keep those of the file that it replaces.
     /// </summary>
     public UnixFileMode? Mode { get; init; }
+
+    /// <summary>Whether the file gets a <see cref="FileMark"/> when it is written whole.</summary>
+    public bool IsMarked { get; private init; }
 
     /// <summary>For a file that the mock has read or written, and that nobody has changed since.
     /// </summary>

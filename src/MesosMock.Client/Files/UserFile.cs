@@ -293,6 +293,7 @@ internal static class UserFile
             using (file)
             {
                 file.Write(content);
+                Mark(file, kind);
                 file.Flush(flushToDisk: true);
             }
 
@@ -363,11 +364,20 @@ internal static class UserFile
         try
         {
             Fill(file, content);
+            Mark(file, kind);
         }
         catch (Exception error) when (error is IOException or ArgumentOutOfRangeException)
         {
             Fill(file, before);
             throw new IOException(error.Message, error);
+        }
+    }
+
+    private static void Mark(FileStream file, OutputKind kind)
+    {
+        if (kind.IsMarked)
+        {
+            FileMark.Put(file);
         }
     }
 

@@ -211,7 +211,7 @@ internal static class CommandLineProgram
         }
     }
 
-    private static Task<int> RunAsync(
+    private static async Task<int> RunAsync(
         RunOptions options,
         ParseResult result,
         Func<Settings, bool, Settings> prepare,
@@ -228,10 +228,17 @@ internal static class CommandLineProgram
             loaded = loaded.WithProblems(problems);
         }
 
+        using var locks = new OutputLocks();
+        if (loaded.Settings is { } usable
+            && locks.Take(StartChecks.ReplacedOutputsOf(usable)) is [_, ..] refusals)
+        {
+            loaded = loaded.WithProblems(refusals);
+        }
+
         ConfigCommands.WriteLines(context.Error, [.. loaded.Problems, .. loaded.Warnings]);
         if (loaded.Settings is not { } settings)
         {
-            return Task.FromResult(ExitCodes.Usage);
+            return ExitCodes.Usage;
         }
 
         settings = settings with
@@ -241,7 +248,7 @@ internal static class CommandLineProgram
             Read = () => Load(draft: null, isStart: false),
             ReadDraft = draft => Load(draft, isStart: true),
         };
-        return context.Run(settings, cancellationToken);
+        return await context.Run(settings, cancellationToken);
 
         LoadedConfiguration Load(byte[]? draft, bool isStart)
         {

@@ -58,7 +58,8 @@ internal sealed class ConsoleCommand
 
         problem ??= MockAddress.FindTokenProblem(access.Token);
         var page = new OutputPath(_html.Name, result.GetValue(_html), OutputKind.HtmlReport);
-        problem ??= OutputPath.FindProblems([page]).FirstOrDefault();
+        using var locks = new OutputLocks();
+        problem ??= locks.Take([page]).FirstOrDefault();
         if (problem is not null)
         {
             loaded = loaded.WithProblems($"{CommandLineProgram.Name}: {problem}");

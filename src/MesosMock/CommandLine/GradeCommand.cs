@@ -74,6 +74,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var shown = CheckCatalogue.All.FirstOrDefault(check => check.Id == idToShow);
         var runsChecks = idToShow is null && !line.GetValue(_list);
         Option[] ofRun = [.. _reports.Options, _github, _failOn.Option, _baseline, _writeBaseline];
+        using var locks = new OutputLocks();
         if (idToShow is not null && shown is null)
         {
             problems.Add($"{_show.Name}: {GradeOptions.DescribeUnknownCheck(idToShow)}");
@@ -82,7 +83,7 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         {
             problems.AddRange(FindRunProblems(line, plan));
             problems.AddRange(_options.FindRunProblems(line, plan, framework));
-            problems.AddRange(_reports.FindProblems(line, BaselineOutput(line)));
+            problems.AddRange(_reports.Lock(line, locks, BaselineOutput(line)));
             problems.AddRange(_console.FindProblems(line, plan.Checks.Count, "give --only ID"));
             warnings.AddRange(_console.WarnOfIgnored(line, ofRun.Concat(_options.HeadlessOptions)));
         }

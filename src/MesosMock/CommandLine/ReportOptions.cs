@@ -30,12 +30,13 @@ internal sealed class ReportOptions
 
     public void AddTo(Command command) => command.AddOptions(Options);
 
-    /// <summary>Checks the report files, and further outputs of the command.</summary>
-    public IEnumerable<string> FindProblems(ParseResult line, params OutputPath[] others)
+    /// <summary>Checks and locks the report files, and further outputs of the command.</summary>
+    /// <returns>Their problems.</returns>
+    public List<string> Lock(ParseResult line, OutputLocks locks, params OutputPath[] others)
     {
         var outputs = _reports.Select(
             one => new OutputPath(one.Option.Name, line.GetValue(one.Option), one.Kind));
-        return OutputPath.FindProblems(outputs.Concat(others));
+        return locks.Take([.. outputs, .. others]);
     }
 
     /// <summary>Writes the reports of a run that has ended.</summary>

@@ -92,7 +92,8 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
         var scenarios = await loading.WaitAsync(cancellationToken);
         problems.AddRange(_console.FindProblems(line, scenarios.Count, "name only one"));
         problems.AddRange(_frameworkOptions.FindProblems(line, framework));
-        problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.FindProblems(line)]);
+        using var locks = new OutputLocks();
+        problems.AddRange([.. FindRunProblems(line, scenarios), .. _reports.Lock(line, locks)]);
         if (problems.Count > 0)
         {
             Print(context.Error, problems.Select(SafeText.Of));

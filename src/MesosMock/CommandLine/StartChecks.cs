@@ -20,9 +20,9 @@ internal static class StartChecks
         OutputPath[] outputs =
         [
             new("[journal] file", settings.Server.JournalFile, OutputKind.Journal),
-            new("--port-file", settings.PortFile, OutputKind.PortFile),
+            PortFileOf(settings),
             new("--record", settings.Server.RecordFile, OutputKind.Record),
-            new("--html", settings.HtmlFile, OutputKind.HtmlReport),
+            PageOf(settings),
         ];
         var problems = OutputPath.FindProblems(outputs, inputs);
         return settings.Log.File is { } log
@@ -30,6 +30,17 @@ internal static class StartChecks
             ? problems.Append($"[log] file {log}: {problem}")
             : problems;
     }
+
+    /// <summary>The outputs that a run replaces as a whole. Its record has a lock of its own, and
+    /// several mocks may add to one journal or log.</summary>
+    public static OutputPath[] ReplacedOutputsOf(Settings settings) =>
+        [PortFileOf(settings), PageOf(settings)];
+
+    private static OutputPath PortFileOf(Settings settings) =>
+        new("--port-file", settings.PortFile, OutputKind.PortFile);
+
+    private static OutputPath PageOf(Settings settings) =>
+        new("--html", settings.HtmlFile, OutputKind.HtmlReport);
 
     private static string[] FindThemeProblems(Settings settings)
     {

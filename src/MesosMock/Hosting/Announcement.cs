@@ -107,18 +107,21 @@ internal sealed class Announcement(
     /// <summary>Removes the port file, so that no script connects to a mock that is gone.</summary>
     public void Dispose()
     {
+        if (settings.PortFile is not { } path || _portLine is null)
+        {
+            return;
+        }
+
+        // Another program may have taken over the file.
+        var own = OutputKind.Unchanged(_portLine);
         try
         {
-            if (settings.PortFile is { } path && _portLine is not null)
-            {
-                // Another mock may have taken over the file.
-                UserFile.Delete(path, OutputKind.Unchanged(_portLine));
-            }
+            UserFile.Delete(path, own);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // Ignore the error: the port file cannot be removed if it is mounted into a container
-            // as a single file.
+            // A file that is mounted into a container by itself can only be emptied.
+            UserFile.WriteReport(path, own, _ => { });
         }
     }
 

@@ -9,7 +9,7 @@ public sealed class AnnouncementTests
     [LinuxFact(Linux.Processes)]
     public async Task The_port_file_has_the_port_while_the_mock_runs()
     {
-        using var file = new TemporaryFile("5050\n");
+        using var file = new TemporaryFile("");
         await using var mock = await MockProcess.StartAsync("--port-file", file.Path);
 
         var written = await File.ReadAllTextAsync(file.Path);

@@ -55,7 +55,6 @@ public sealed class ForeignFileTests : IDisposable
         ];
         for (var seed = 1001; seed <= 1002; seed++)
         {
-            Write("port", "5050\n");
             await using var mock = await MockProcess.StartAsync([.. options, $"--seed={seed}"]);
             await mock.Control.DoAsync("agents add 1");
 
@@ -64,6 +63,42 @@ public sealed class ForeignFileTests : IDisposable
             Assert.Contains($"\"seed\":{seed}", Read("record"));
             Assert.Contains($"{seed}", Read("page"));
         }
+    }
+
+    [LinuxFact(Linux.Processes)]
+    public async Task A_port_file_is_replaced_only_as_a_killed_mock_has_left_it()
+    {
+        string[] options = ["--port-file", PathOf("port")];
+        await using var killed = await MockProcess.StartAsync(options);
+        await killed.StopAsync("KILL");
+        await using var next = await MockProcess.StartAsync(options);
+        await next.StopAsync("KILL");
+        Assert.Equal($"{next.Port}\n", Read("port"));
+
+        Write("port", "4711\n");
+        var (code, _, errors) = await RunAsync(["--port", "0", .. options]);
+
+        Assert.Equal((2, "4711\n"), (code, Read("port")));
+        Assert.Contains("the file is not the port file of a mock", errors);
+    }
+
+    [LinuxTheory(Linux.Processes)]
+    [InlineData("--port-file", "--port 0 --port-file out")]
+    [InlineData("--html", "--port 0 --html link")]
+    [InlineData("--html", "console --html out")]
+    [InlineData("--html", "grade --html out -- false {url}")]
+    [InlineData("--html", "scenario run a.toml --html out -- false {url}")]
+    public async Task The_output_of_a_running_mock_is_refused(string option, string line)
+    {
+        Write("a.toml", "step = [{ expect = 'steady' }]");
+        File.CreateSymbolicLink(PathOf("link"), "out");
+        await using var first = await MockProcess.StartAsync(option, PathOf("out"));
+        await using var beside = await MockProcess.StartAsync(option, PathOf("other"));
+
+        var (code, _, errors) = await RunAsync(line.Split(' '));
+
+        Assert.Equal(2, code);
+        Assert.Matches($"{option} (out|link): another mock is writing it", errors);
     }
 
     [LinuxTheory(Linux.Processes)]
