@@ -25,6 +25,21 @@ public sealed class TalkTests
     }
 
     [Fact]
+    public void A_frame_spends_no_memory_on_the_part_of_a_text_that_is_never_drawn()
+    {
+        var huge = string.Concat(Enumerable.Repeat("word ", 200_000));
+        var console = Open($"{{ say = 'A {huge}' }}, {{ say = 'B {huge}' }}").Press("Space");
+        _ = console.Screen;
+
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        var screen = console.Screen;
+        var spent = GC.GetAllocatedBytesForCurrentThread() - before;
+
+        Assert.Matches("(?s)A word word.*say \"B word word", screen);
+        Assert.InRange(spent, 0, 10 * huge.Length);
+    }
+
+    [Fact]
     public void Space_plays_the_next_step_in_a_list_too_and_a_pane_loses_an_old_filter()
     {
         var console = Open("{ pane = 'tasks /work-1' }, { pane = 'timeline' }, { pane = 'tasks' }");

@@ -9,6 +9,9 @@ internal sealed class TalkLines(ConsoleApp app, Func<string, int, IReadOnlyList<
     // The line for the audience may take one of so many rows.
     private const int RowsPerCaptionRow = 10;
 
+    // More than the rows of any terminal show. Each frame wraps and measures the text.
+    private const int ShownLengthMax = 2000;
+
     private (int Width, int Rows) _longest;
 
     private Talk Talk => app.Talk;
@@ -83,7 +86,8 @@ internal sealed class TalkLines(ConsoleApp app, Func<string, int, IReadOnlyList<
     {
         if (step.Actions is not [])
         {
-            return ShortId.Words(string.Join("; ", step.Actions.Select(action => action.Title)));
+            var titles = step.Actions.Select(action => OneLine(action.Title));
+            return ShortId.Words(OneLine(string.Join("; ", titles)));
         }
 
         if (step.Bug is { } name)
@@ -104,5 +108,6 @@ internal sealed class TalkLines(ConsoleApp app, Func<string, int, IReadOnlyList<
 
     private IReadOnlyList<string> Wrap(string text, int width) => wrap(OneLine(text), width - 2);
 
-    private static string OneLine(string text) => SafeText.Of(text.ReplaceLineEndings(" ").Trim());
+    private static string OneLine(string text) =>
+        SafeText.Of(TextLengths.Clip(text, ShownLengthMax).ReplaceLineEndings(" ").Trim());
 }
