@@ -46,6 +46,11 @@ internal sealed class ConsoleApp
 
     public bool IsFiltering => Context.IsFiltering;
 
+    /// <summary>Whether a text field has the focus.</summary>
+    public bool IsTyping => Context.Dialog is null
+        ? IsFiltering
+        : Context.Dialog is Chooser or TypedDialog or Page { IsSearching: true };
+
     /// <summary>Whether the console handles mouse clicks, not the terminal.</summary>
     public bool IsMouseOn { get; private set; } = true;
 
@@ -84,9 +89,14 @@ internal sealed class ConsoleApp
     /// it.</summary>
     public bool Press(string key)
     {
-        if (IsUnboundAltCharacter(key))
+        if (MayBeEscAndKey(key))
         {
-            // The terminal sends Esc and a quick next key as one Alt key.
+            // In a text field, the user has meant a shell's key, and the board must not get it.
+            if (IsTyping)
+            {
+                return false;
+            }
+
             Press("Esc");
             key = key[AltPrefix.Length..];
         }
@@ -125,9 +135,11 @@ internal sealed class ConsoleApp
         return true;
     }
 
-    public bool IsUnboundAltCharacter(string key) =>
+    /// <summary>Most terminals send a key with Alt as Esc and that key.</summary>
+    public bool MayBeEscAndKey(string key) =>
         key.StartsWith(AltPrefix, StringComparison.Ordinal)
-        && KeyNames.IsCharacter(key[AltPrefix.Length..])
+        && key[AltPrefix.Length..] is var plain
+        && (KeyNames.IsCharacter(plain) || plain is "Space" or "Enter" or "Tab" or "Backspace")
         && !Context.Keys.Has(key);
 
     public IReadOnlyList<KeyBinding> BindingsOf(Pane pane)

@@ -29,7 +29,7 @@ internal sealed class ConsoleScreen : IDisposable
     private SessionToken? _session;
     private Look _look;
     private Size _size;
-    private bool _isFiltering;
+    private bool _isTyping;
     private int _pressedColumn;
     private bool _wasDragged;
 
@@ -97,7 +97,7 @@ internal sealed class ConsoleScreen : IDisposable
     public void Show()
     {
         IsStale = false;
-        _isFiltering = _app.IsFiltering;
+        _isTyping = _app.IsTyping;
         _app.Context.Status.Expire();
         if (_wasDragged)
         {
@@ -158,7 +158,7 @@ internal sealed class ConsoleScreen : IDisposable
     private void CatchUp()
     {
         var shownDialogs = _dialogs.Select(open => open.View.Shown);
-        if (_isFiltering != _app.IsFiltering || !shownDialogs.SequenceEqual(_app.Context.Dialogs))
+        if (_isTyping != _app.IsTyping || !shownDialogs.SequenceEqual(_app.Context.Dialogs))
         {
             Show();
         }
@@ -207,7 +207,7 @@ internal sealed class ConsoleScreen : IDisposable
             return;
         }
 
-        if (HasKittyKeyboard && _app.IsUnboundAltCharacter(name))
+        if (HasKittyKeyboard && !_app.IsTyping && _app.MayBeEscAndKey(name))
         {
             // This terminal tells Alt-C from Esc and c, so the user has not meant c.
             key.Handled = true;

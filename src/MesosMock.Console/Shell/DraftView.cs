@@ -1,3 +1,4 @@
+using Terminal.Gui.Input;
 using Terminal.Gui.ViewBase;
 using Terminal.Gui.Views;
 
@@ -26,6 +27,7 @@ internal sealed class DraftView : DialogView
             Text = draft.Text,
         };
         _text.ContentsChanged += (_, _) => draft.Text = _text.Text;
+        _text.KeyDown += (_, key) => key.Handled = TryEdit(key) || KeyReader.HasAlt(key);
         var reason = TextOf(
             () => (draft.Reason, Tone.Failed), Pos.AnchorEnd(ReasonRows + 1), ReasonRows);
         var keys = TextOf(() => (DescribeKeysAndPlace(), Tone.Dim), Pos.AnchorEnd(1));
@@ -57,6 +59,26 @@ internal sealed class DraftView : DialogView
             _text.InsertionPoint = new(column, line);
             _isOpen = true;
         }
+    }
+
+    private bool TryEdit(Key key)
+    {
+        var line = string.Concat(_text.GetCurrentLine().Select(cell => cell.Grapheme));
+        if (LineEdit.Of(KeyReader.NameOf(key), line, _text.CurrentColumn) is not { } edit)
+        {
+            return false;
+        }
+
+        _text.IsSelecting = false;
+        _text.InsertionPoint = new(edit.Cursor, _text.CurrentRow);
+        if (edit.Deleted > 0)
+        {
+            _text.SelectionStartRow = _text.CurrentRow;
+            _text.SelectionStartColumn = edit.Cursor + edit.Deleted;
+            _text.DeleteCharLeft();
+        }
+
+        return true;
     }
 
     private string DescribeKeysAndPlace()

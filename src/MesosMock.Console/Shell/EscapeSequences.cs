@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using Terminal.Gui.Drivers;
-using Terminal.Gui.Input;
 
 namespace MesosMock.Console.Shell;
 
@@ -9,9 +8,6 @@ namespace MesosMock.Console.Shell;
 /// a sequence in pieces, and the sequences of <see cref="KeySequences"/>.</summary>
 internal static class EscapeSequences
 {
-    // After Esc, these characters start a terminal response, not a key.
-    private const string Beginnings = "[]NOPX^_\\";
-
     // The screen of a fresh cluster has the input of the one before.
     private static readonly ConditionalWeakTable<IInputProcessor, Action> Registered = [];
 
@@ -73,7 +69,6 @@ internal static class EscapeSequences
 
     private static void ReadKeys(IInputProcessor input)
     {
-        input.AnsiSequenceSwallowed += (_, text) => RestoreKeys(input, text);
         ReadMouse(input);
 
         // The library looks for expected responses before it looks for keys.
@@ -114,33 +109,8 @@ internal static class EscapeSequences
         object parser,
         bool value);
 
-    /// <summary>Restores the keys that were typed right after Esc, which the library took for an
-    /// escape sequence.</summary>
-    private static void RestoreKeys(IInputProcessor input, string text)
-    {
-        var isKeyAfterEscape = text is ['\e', var next, ..] && !Beginnings.Contains(next);
-        if (!isKeyAfterEscape)
-        {
-            return;
-        }
-
-        input.RaiseKeyDownEvent(new Key(Key.Esc));
-        foreach (var character in text[1..])
-        {
-            input.RaiseKeyDownEvent(character switch
-            {
-                '\r' => new Key(Key.Enter),
-                '\t' => new Key(Key.Tab),
-                '\x7f' or '\b' => new Key(Key.Backspace),
-                _ => new Key(character),
-            });
-        }
-    }
-
     private static void Press(IInputProcessor input, string text)
     {
-        // Esc, 3 and u in quick succession also end as a key's sequence does.
-        RestoreKeys(input, text);
         foreach (var key in KeySequences.Read(text))
         {
             input.RaiseKeyDownEvent(key);

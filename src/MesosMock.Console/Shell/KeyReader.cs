@@ -9,6 +9,10 @@ internal static class KeyReader
     /// default marker is an underscore.</summary>
     public static readonly Rune NoHotKey = new('\xffff');
 
+    /// <summary>Whether a key has Alt, and so types nothing. Windows reports AltGr as Ctrl and Alt.
+    /// </summary>
+    public static bool HasAlt(Key key) => key.IsAlt && !key.IsCtrl;
+
     /// <summary>Name of a key as in <see cref="KeyNames"/>; null for a modifier such as Shift
     /// alone.</summary>
     public static string? NameOf(Key key)

@@ -19,7 +19,7 @@ internal static partial class KeySequences
     private const int KeypadLast = 57426;
 
     // In application mode, the same keys send Esc O and one of these letters.
-    private const string KeypadLetters = "pqrstuvwxynojmkMXl";
+    public const string KeypadLetters = "pqrstuvwxynojmkMXl";
 
     private static readonly AnsiKeyboardParser Library = new();
     private static readonly Dictionary<string, Key> Fixed = ListFixed();
@@ -67,6 +67,16 @@ internal static partial class KeySequences
 
         return final != '~' || IsKnownBeforeTilde(code) ? AskLibrary(code, modifiers, final) : [];
     }
+
+    /// <summary>The sequence of Alt and the key that sends a character; null if none does.
+    /// </summary>
+    public static string? FindWithAlt(char character) => character switch
+    {
+        '\b' => "\e[127;3u",
+        '\t' or '\r' or >= ' ' => $"\e[{(int)character};3u",
+        >= '\x01' and <= '\x1a' => $"\e[{'a' + character - 1};7u",
+        _ => null,
+    };
 
     private static Key[] ReadCharacter(int code, Modifiers modifiers, Match fields)
     {

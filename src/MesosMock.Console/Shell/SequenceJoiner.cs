@@ -51,7 +51,12 @@ internal sealed class SequenceJoiner<T>(
             return;
         }
 
-        if (pause >= Patience && piece is [var only] && IsTyped(characterOf(only)))
+        var first = characterOf(piece[0]);
+        var isAfterStall = pause >= Patience && piece.Count == 1 && IsTyped(first);
+        var isAlone = piece.Count == 1 || Text.Length == 2;
+        var isForeign = pause >= EscTime && isAlone && !_hasEscActed
+            && !SequenceShapes.MayFollow(Text, first);
+        if (isAfterStall || isForeign)
         {
             Clear();
         }
@@ -136,11 +141,11 @@ internal sealed class SequenceJoiner<T>(
 
     private void ReleaseKeys()
     {
-        if (!_hasEscActed && Text is ['\e', not '\e'])
+        if (!_hasEscActed && KeySequences.FindWithAlt(Text[1]) is { } withAlt)
         {
-            // The library knows whether this is a key with Alt.
-            _held.ForEach(library.Enqueue);
-            Clear();
+            // The console knows whether this is one key or two.
+            Enqueue(withAlt);
+            TakeAgain(from: 2);
             return;
         }
 
@@ -156,7 +161,12 @@ internal sealed class SequenceJoiner<T>(
         }
 
         _hasEscActed = true;
-        foreach (var character in EscKey)
+        Enqueue(EscKey);
+    }
+
+    private void Enqueue(string sequence)
+    {
+        foreach (var character in sequence)
         {
             library.Enqueue(recordOf(character));
         }

@@ -37,6 +37,10 @@ internal static partial class SequenceShapes
     [GeneratedRegex(@"^\e\[([0-9<?>A-Z]|\[[A-E])")]
     private static partial Regex LateStart { get; }
 
+    // rxvt ends its keys with Shift or Ctrl like this.
+    [GeneratedRegex(@"^\e\[[0-9]+[$^]\z")]
+    private static partial Regex RxvtKey { get; }
+
     /// <summary>Whether a sequence has begun that may contain any character.</summary>
     public static bool HasText(ReadOnlySpan<char> text) =>
         text.StartsWith(PasteStart) || AnswerStart.IsMatch(text);
@@ -44,6 +48,20 @@ internal static partial class SequenceShapes
     /// <summary>Whether the sequence of a key, of the mouse or of an answer ends like this.
     /// </summary>
     public static bool IsEndOfKey(char character) => "ABCDFHMPQRSZcmtu~".Contains(character);
+
+    /// <summary>Whether a known sequence goes on with this character. Alt-[ and Alt-O send what
+    /// begins one.</summary>
+    public static bool MayFollow(ReadOnlySpan<char> text, char next) => text switch
+    {
+        _ when HasText(text) => true,
+        [_, '['] => "0123456789<?>[ABCDFHMPQRSZ".Contains(next),
+        [_, 'O'] => $"0123456789ABCDFHPQRS{KeySequences.KeypadLetters}".Contains(next),
+        [_, '[', '['] => next is >= 'A' and <= 'E',
+        [_, '[', 'M', ..] => true,
+        [_, '[', .., '$'] => next == 'y',
+        [_, '[' or 'O', ..] => "0123456789;:$^@".Contains(next) || IsEndOfKey(next),
+        _ => true,
+    };
 
     /// <param name="text">Begins with Esc. Without its last character, it had not ended.</param>
     /// <param name="hasEscActed">Whether the Esc came alone.</param>
@@ -58,9 +76,7 @@ internal static partial class SequenceShapes
         // A terminal without the SGR form reports the mouse by three characters of any kind.
         [_, '[', 'M', .. var rest] =>
             rest.Length < 3 ? SequenceShape.Begun : SequenceShape.Unwanted,
-
-        // rxvt ends its editing keys with Shift like this.
-        [_, '[', >= '0' and <= '9', '$'] => SequenceShape.Whole,
+        _ when RxvtKey.IsMatch(text) => SequenceShape.Unwanted,
         [_, '[' or 'O', .., >= '@' and <= '~'] => SequenceShape.Whole,
         [_, '[' or 'O', .., >= ' ' and < '@'] => SequenceShape.Begun,
         [_, '[' or 'O', ..] => SequenceShape.Broken,

@@ -19,7 +19,7 @@ public sealed class KeySequenceTests
     [InlineData("\e[7~\e[8~\e[1;2D\e[24~\e[[B\e[[E", "Home End Shift-Left F12 F2 F5")]
     [InlineData("\e[57427~\e[29~\e[E\e[55296u\e[99999999999u\e[0u\e[?5;1u\e[1uj", "j")]
     [InlineData("\e[99:67;6uj", "j")] // Ctrl-Shift-C
-    [InlineData("\e3u", "Esc 3 u")]
+    [InlineData("\e3u", "Alt-3 u")]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_sequence_presses_its_key(string bytes, string keys)
     {

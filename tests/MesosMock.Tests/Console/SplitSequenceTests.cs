@@ -78,6 +78,24 @@ public sealed class SplitSequenceTests : IDisposable
         Assert.Equal(keys, Receive(Stall, start, later));
 
     [Theory]
+    [InlineData("\e[23$")] // Shift-F11 in rxvt
+    [InlineData("\e[3$")]
+    [InlineData("\e[23^")]
+    public void A_key_of_rxvt_does_not_swallow_the_next_ones(string key) =>
+        Assert.Equal(": a g", Receive(0, $"{key}:ag"));
+
+    [Theory]
+    [InlineData("\e[", ":", ":")]
+    [InlineData("\e[", "c", "c")]
+    [InlineData("\e[", ":ag", ": a g")]
+    [InlineData("\eO", ":", ":")]
+    [InlineData("\eO", "g", "g")]
+    [InlineData("\e[3", "j", "j")]
+    public void A_later_character_that_fits_no_known_sequence_is_a_key(
+        string start, string later, string keys) =>
+        Assert.Equal(keys, Receive(Gap, start, later));
+
+    [Theory]
     [InlineData("g", "g")]
     [InlineData("P", "P")]
     [InlineData("\e", "Esc")]

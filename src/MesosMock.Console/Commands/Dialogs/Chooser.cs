@@ -32,14 +32,10 @@ internal abstract class Chooser : ListDialog
 
     public override bool Press(string key, ConsoleContext context)
     {
-        switch (key)
+        if (key == "Enter")
         {
-            case "Enter":
-                Enter(context);
-                return true;
-            case "Ctrl-U":
-                Type("");
-                return true;
+            Enter(context);
+            return true;
         }
 
         // Typed characters go into the search text, not to the list; so do Home and End once there
