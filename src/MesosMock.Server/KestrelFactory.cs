@@ -18,17 +18,12 @@ internal static class KestrelFactory
     // then closes idle connections at its next heartbeat.
     private static readonly TimeSpan Forever = TimeSpan.FromDays(365);
 
-    public static PortListener CreateListener(
-        MasterServerOptions options, Socket socket, ILoggerFactory loggers)
+    public static PortListener CreateListener(Socket socket, ILoggerFactory loggers)
     {
-        var transport = new SocketConnectionFactoryOptions
-        {
-            // Limits the bytes buffered for a slow reader of an event stream; see EventStream.
-            MaxWriteBufferSize = options.StreamBacklogBytesMax,
+        var transport = ClientOutput.CreateTransportOptions();
 
-            // No handler blocks its thread, and long work starts in the thread pool.
-            UnsafePreferInlineScheduling = true,
-        };
+        // No handler blocks its thread, and long work starts in the thread pool.
+        transport.UnsafePreferInlineScheduling = true;
         var logger = loggers.CreateLogger("Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets");
         var connections = new SocketConnectionContextFactory(transport, logger);
         return new PortListener(socket, connections, loggers.CreateLogger("MesosMock"));
@@ -39,15 +34,20 @@ internal static class KestrelFactory
         TListener listener,
         TlsServer? tls,
         ILoggerFactory loggers,
+        Backlogs backlogs,
         RequestNotes? notes = null)
         where TListener : IConnectionListenerFactory, IConnectionListener => new(
             new OptionsWrapper<KestrelServerOptions>(
-                CreateOptions(options, (IPEndPoint)listener.EndPoint, tls, notes)),
+                CreateOptions(options, (IPEndPoint)listener.EndPoint, tls, backlogs, notes)),
             listener,
             loggers);
 
     private static KestrelServerOptions CreateOptions(
-        MasterServerOptions options, IPEndPoint endPoint, TlsServer? tls, RequestNotes? notes)
+        MasterServerOptions options,
+        IPEndPoint endPoint,
+        TlsServer? tls,
+        Backlogs backlogs,
+        RequestNotes? notes)
     {
         var kestrel = new KestrelServerOptions
         {
@@ -77,6 +77,8 @@ internal static class KestrelFactory
         kestrel.Listen(endPoint, listener =>
         {
             listener.Protocols = HttpProtocols.Http1;
+            listener.Use(http => connection =>
+                ClientOutput.ServeAsync(connection, http, backlogs, options.StreamBacklogBytesMax));
             if (tls is not null)
             {
                 listener.Use(http => connection => tls.ServeAsync(connection, http, notes));

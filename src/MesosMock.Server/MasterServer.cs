@@ -460,7 +460,10 @@ internal sealed class MasterServer : IAsyncDisposable
             Hub = hub,
             Streams = streams,
             Hosts = new HostCheck([options.Cluster.Hostname, .. options.ControlHosts]),
-            Bodies = new RequestBodyReader(options.BodyBytesMax, logger),
+            Bodies = new RequestBodyReader(options.BodyBytesMax, logger)
+            {
+                AwaitEarlierCalls = () => loop.ReadAsync(_ => true).AsTask(),
+            },
             Journal = journal,
             Notes = notes,
             WriteFailures = failures,

@@ -21,6 +21,8 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     private readonly List<PortListener> _masters = [];
     private readonly List<IConnectionListener> _listeners = [];
     private readonly CancellationTokenSource _abort = new();
+    private readonly Backlogs _backlogs =
+        new(services.Options.TotalBacklogBytesMax, services.Logger);
     private Task? _stopped;
 
     /// <summary>The TLS layer of all web servers; null without TLS.</summary>
@@ -30,14 +32,14 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
 
     public Task StartAsync(Socket socket, MasterApplication application, TlsServer? tls)
     {
-        var listener = KestrelFactory.CreateListener(services.Options, socket, loggers);
+        var listener = KestrelFactory.CreateListener(socket, loggers);
         return ServeAsync(listener, application, tls);
     }
 
     /// <summary>Starts a web server whose port a fault can close.</summary>
     public Task StartMasterAsync(Socket socket, MasterApplication application)
     {
-        var listener = KestrelFactory.CreateListener(services.Options, socket, loggers);
+        var listener = KestrelFactory.CreateListener(socket, loggers);
         _masters.Add(listener);
         return ServeAsync(listener, application, Tls, services.Notes);
     }
@@ -107,7 +109,8 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
         RequestNotes? notes = null)
         where TListener : IConnectionListenerFactory, IConnectionListener
     {
-        var server = KestrelFactory.Create(services.Options, listener, tls, loggers, notes);
+        var server =
+            KestrelFactory.Create(services.Options, listener, tls, loggers, _backlogs, notes);
         _servers.Add(server);
         _listeners.Add(listener);
         return server.StartAsync(application, CancellationToken.None);

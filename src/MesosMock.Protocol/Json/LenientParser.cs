@@ -21,6 +21,12 @@ internal ref struct LenientParser(ReadOnlySpan<byte> input)
     /// <returns>Null and the tree, or the error.</returns>
     public static ErrorText? Parse(ReadOnlySpan<byte> text, out JsonNode root)
     {
+        if (ItemLimit.IsExceededByJson(text))
+        {
+            root = JsonNode.Null;
+            return ItemLimit.Refusal;
+        }
+
         var parser = new LenientParser(text);
         if (!parser.TryParseValue(DepthMax, out root))
         {

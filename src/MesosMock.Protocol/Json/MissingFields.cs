@@ -7,13 +7,16 @@ namespace MesosMock.Protocol.Json;
 /// </summary>
 internal sealed class MissingFields
 {
+    // Differs from Mesos, which lists all: an empty item of three bytes may lack several fields.
+    private const int PathsMax = 1000;
+
     private readonly List<string> paths = [];
 
     private MissingFields()
     {
     }
 
-    /// <summary>The paths of all missing fields, for example <c>a.b[0].c</c>.</summary>
+    /// <summary>The paths of the missing fields, for example <c>a.b[0].c</c>.</summary>
     public static IReadOnlyList<string> Find(MessageDescriptor descriptor, JsonNode node)
     {
         var missing = new MissingFields();
@@ -23,6 +26,11 @@ internal sealed class MissingFields
 
     private void Collect(MessageDescriptor descriptor, JsonNode node, string prefix)
     {
+        if (paths.Count >= PathsMax)
+        {
+            return;
+        }
+
         foreach (var field in descriptor.Fields)
         {
             if (field.Label == FieldLabel.Required && !IsSet(node, field))

@@ -31,6 +31,9 @@ internal sealed class RecordBuffer : IBufferWriter<byte>, IDisposable
     /// <summary>The message, as far as it is written.</summary>
     public ReadOnlySpan<byte> Body => array.AsSpan(PrefixMax..end);
 
+    /// <summary>The bytes of memory that the buffer holds.</summary>
+    public int Capacity => array.Length;
+
     /// <summary>Takes the thread's buffer, empty. The thread that disposes the buffer keeps it for
     /// reuse.</summary>
     public static RecordBuffer Take()

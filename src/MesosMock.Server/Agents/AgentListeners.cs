@@ -24,7 +24,7 @@ internal sealed class AgentListeners(ILogger logger)
         Channel.CreateBounded<ConnectionContext>(AcceptedMax);
 
     private readonly SocketConnectionContextFactory _connections =
-        new(new SocketConnectionFactoryOptions(), logger);
+        new(ClientOutput.CreateTransportOptions(), logger);
 
     /// <summary>The first address that could not be opened, and why; null if all could.</summary>
     public string? Problem { get; private set; }

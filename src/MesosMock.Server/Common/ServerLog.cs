@@ -34,6 +34,13 @@ internal static partial class ServerLog
             + "{BytesMax} bytes wait for it (max_stream_backlog_bytes)")]
     public static partial void StreamCut(this ILogger logger, string streamId, long bytesMax);
 
+    [LoggerMessage(
+        70,
+        LogLevel.Warning,
+        "the connection of {Peer} was cut: it is the slowest client, and more than {BytesMax} "
+            + "bytes wait for all clients together (max_stream_backlog_bytes)")]
+    public static partial void ClientDropped(this ILogger logger, string peer, long bytesMax);
+
     [LoggerMessage(6, LogLevel.Trace, "stream {StreamId} <- {Event}")]
     public static partial void EventSent(this ILogger logger, string streamId, string @event);
 

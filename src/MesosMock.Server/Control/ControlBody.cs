@@ -60,6 +60,11 @@ internal static class ControlBody
 
     private static (JsonElement Body, ControlAnswer? Refusal) Parse(byte[] json, string[] known)
     {
+        if (ItemLimit.IsExceededByJson(json))
+        {
+            return Refuse(ItemLimit.Refusal);
+        }
+
         using var document = JsonDocument.Parse(json, Options);
 
         ThrowIfNotUnicode(json);

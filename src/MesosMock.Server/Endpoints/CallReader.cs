@@ -73,6 +73,12 @@ internal sealed class CallReader(
         out RequestMistake? mistake)
         where T : class, IWireMessage<T>
     {
+        if (ItemLimit.IsExceeded<T>(body, format))
+        {
+            mistake = RequestMistake.TooManyItems;
+            return (null, CallReply.BadRequest(ItemLimit.Refusal));
+        }
+
         if (!WireCodec.TryRead<T>(body, format, out var call, out var error))
         {
             mistake = RequestMistake.OfBody(error, CallSketch.FormatOf(body));

@@ -1,7 +1,5 @@
 using System.Buffers;
 using System.IO.Compression;
-using System.Net.Sockets;
-using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Http;
@@ -11,7 +9,8 @@ namespace MesosMock.Server.Http;
 /// longer one in chunks, so that only a few parts are in memory at a time. Differs from Mesos for
 /// long responses, which have a length there.
 /// </summary>
-internal sealed class ChunkedResponse(HttpContext context, string contentType) : IChunkWriter
+internal sealed class ChunkedResponse(HttpContext context, string contentType, BacklogPart held)
+    : IChunkWriter
 {
     // Up to this size a response is sent in one piece with its length, as a master sends every
     // response.
@@ -25,11 +24,14 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 
     public IBufferWriter<byte> Buffer => _buffer;
 
+    public long BytesAhead { get; set; }
+
     /// <summary>Responds with 200 and the body that a function writes.</summary>
     public static async Task SendAsync(
         HttpContext context, string contentType, Func<IChunkWriter, Task> write)
     {
-        var response = new ChunkedResponse(context, contentType);
+        using var held = new BacklogPart(context.Features.Get<Backlog>());
+        var response = new ChunkedResponse(context, contentType, held);
         try
         {
             await write(response);
@@ -43,6 +45,7 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 
     public ValueTask FlushAsync()
     {
+        held.Resize(_buffer.Capacity + BytesAhead);
         var isChunked = _output is not null;
         var threshold = isChunked ? PieceMax : WholeMax;
         if (_buffer.WrittenCount < threshold)
@@ -77,25 +80,13 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
         await Task.Yield();
     }
 
-    /// <summary>
-    /// Waits until the operating system has accepted the response's previous chunk. Kestrel itself
-    /// would buffer up to the limit of an event stream: by default 256 MiB for each slow reader.
-    /// </summary>
-    private async ValueTask WaitForClientAsync()
+    /// <summary>Waits until the socket has taken the previous chunk. A flush would wait only at the
+    /// limit of an event stream: by default 256 MiB.</summary>
+    private async Task WaitForClientAsync()
     {
-        if (context.Features.Get<IConnectionSocketFeature>()?.Socket is not { } socket)
+        if (context.Features.Get<ClientOutput>() is { } output)
         {
-            return;
-        }
-
-        try
-        {
-            // A socket completes its sends in order, even an empty send.
-            await socket.SendAsync(ReadOnlyMemory<byte>.Empty, context.RequestAborted);
-        }
-        catch (Exception error) when (error is SocketException or ObjectDisposedException)
-        {
-            // The client is gone. Kestrel notices that, too, and aborts the request.
+            await output.WaitUntilSentAsync().WaitAsync(context.RequestAborted);
         }
     }
 
@@ -118,6 +109,9 @@ internal sealed class ChunkedResponse(HttpContext context, string contentType) :
 internal interface IChunkWriter
 {
     IBufferWriter<byte> Buffer { get; }
+
+    /// <summary>The memory of the pages that are encoded ahead of the buffer.</summary>
+    long BytesAhead { get; set; }
 
     /// <summary>Flushes the buffered output once enough bytes have accumulated.</summary>
     /// <exception cref="OperationCanceledException">The client is gone.</exception>
@@ -224,6 +218,8 @@ internal sealed class MeasuredPieces : IChunkWriter
 {
     private readonly ArrayBufferWriter<byte> _buffer = new();
     private long _passed;
+
+    public long BytesAhead { get; set; }
 
     public long Length => _passed + _buffer.WrittenCount;
 

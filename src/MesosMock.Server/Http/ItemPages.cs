@@ -62,6 +62,7 @@ internal sealed class ItemPages(IChunkWriter pieces, byte[] separator)
     {
         var (page, bytes, encoding) = _ahead.Dequeue();
         var encodedCount = await encoding;
+        pieces.BytesAhead = Math.Max(pieces.BytesAhead, (long)bytes.Capacity * PagesAhead);
         pieces.Buffer.Write(separator);
         pieces.Buffer.Write(bytes.WrittenSpan);
         bytes.ResetWrittenCount();

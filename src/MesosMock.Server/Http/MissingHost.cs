@@ -159,6 +159,4 @@ internal static partial class MissingHost
     // Captures the 42 of "Content-Length: 42". Up to 18 digits fit into a long.
     [GeneratedRegex(@"\nContent-Length:[ \t]*(\d{1,18})", RegexOptions.IgnoreCase)]
     private static partial Regex ContentLength();
-
-    private sealed record Duplex(PipeReader Input, PipeWriter Output) : IDuplexPipe;
 }

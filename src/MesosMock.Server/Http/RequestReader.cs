@@ -2,6 +2,7 @@ using System.Buffers;
 using System.IO.Compression;
 using System.Net;
 using System.Text;
+using System.Threading.Channels;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
@@ -19,32 +20,43 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
     /// </summary>
     private const long BytesDiscardedMax = 1L << 30;
 
+    // Each request has a buffer of this size anyway.
+    private const int UncountedBytesMax = 16 * 1024;
+
+    // A longer body may take hundreds of megabytes once it is parsed.
+    private const int SmallBytesMax = 1 << 20;
+
+    // Is full while a body that may be large is unpacked and parsed.
+    private readonly Channel<bool> _turn = Channel.CreateBounded<bool>(1);
+
+    /// <summary>Completes when the simulator has handled the calls that wait for it, so that large
+    /// ones do not pile up.</summary>
+    public Func<Task> AwaitEarlierCalls { get; init; } = () => Task.CompletedTask;
+
     /// <summary>Reads the body to its end.</summary>
-    /// <returns>The body; the caller disposes it.</returns>
+    /// <returns>The body. The caller disposes it once it is parsed, since other large bodies wait
+    /// for that.</returns>
     /// <exception cref="BadHttpRequestException">The body is too long (413) or
     /// incomplete.</exception>
     /// <exception cref="InvalidDataException">The header says gzip, but the body is not
     /// gzip.</exception>
-    public async ValueTask<RecordBuffer> ReadAsync(HttpContext context)
+    public async ValueTask<RequestBody> ReadAsync(HttpContext context)
     {
-        var body = await CollectAsync(context);
-        if (MasterLifetime.AbortIfOver(context))
-        {
-            body.Dispose();
-            throw new IOException("The master has ended while the body arrived.");
-        }
+        using var held = new BacklogPart(context.Features.Get<Backlog>());
+        var body = await CollectAsync(context, held);
 
         // 3rdparty/libprocess/src/decoder.hpp: a body is decompressed only if Content-Encoding is
         // exactly "gzip".
-        if (context.Request.Headers.ContentEncoding != "gzip")
+        var isPacked = context.Request.Headers.ContentEncoding == "gzip";
+        var mayBeLarge = isPacked || body.Body.Length > SmallBytesMax;
+        var read = mayBeLarge ? await TakeTurnAsync(context, body, isPacked) : new(body, null);
+        if (MasterLifetime.AbortIfOver(context))
         {
-            return body;
+            read.Dispose();
+            throw new IOException("The master has ended while the body arrived.");
         }
 
-        using (body)
-        {
-            return Decompress(context, body.Body);
-        }
+        return read;
     }
 
     /// <summary>The reply to a request whose body could not be read.</summary>
@@ -66,7 +78,38 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
         return CallReply.BadRequest("");
     }
 
-    private async ValueTask<RecordBuffer> CollectAsync(HttpContext context)
+    private async ValueTask<RequestBody> TakeTurnAsync(
+        HttpContext context, RecordBuffer body, bool isPacked)
+    {
+        await _turn.Writer.WriteAsync(true);
+        try
+        {
+            if (context.Features.Get<Backlog>() is { IsOver: true })
+            {
+                throw new IOException("The client was dropped while its body waited.");
+            }
+
+            if (isPacked)
+            {
+                using var packed = body;
+                body = Decompress(context, packed.Body);
+            }
+
+            if (body.Body.Length > SmallBytesMax)
+            {
+                await AwaitEarlierCalls();
+            }
+
+            return new(body, _turn.Reader);
+        }
+        catch
+        {
+            _turn.Reader.TryRead(out _);
+            throw;
+        }
+    }
+
+    private async ValueTask<RecordBuffer> CollectAsync(HttpContext context, BacklogPart held)
     {
         var announced = context.Request.ContentLength ?? 0;
         var awaitsContinue = context.Request.Headers.Expect.Count > 0;
@@ -97,6 +140,10 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
 
             reader.AdvanceTo(read.Buffer.End);
             isAtEnd = read.IsCompleted;
+            if (length > UncountedBytesMax)
+            {
+                held.Resize(body.Capacity);
+            }
         }
 
         if (length > bytesMax)
@@ -134,6 +181,20 @@ internal sealed class RequestBodyReader(long bytesMax, ILogger logger)
                 throw TooLarge(context);
             }
         }
+    }
+}
+
+/// <summary>The body of a request, in memory.</summary>
+/// <param name="buffer">Holds the bytes.</param>
+/// <param name="turn">Lets the next large body follow; null for a small one.</param>
+internal readonly struct RequestBody(RecordBuffer buffer, ChannelReader<bool>? turn) : IDisposable
+{
+    public ReadOnlySpan<byte> Body => buffer.Body;
+
+    public void Dispose()
+    {
+        buffer.Dispose();
+        turn?.TryRead(out _);
     }
 }
 
@@ -227,9 +288,14 @@ internal sealed class RequestQuery
 internal static class QueryText
 {
     /// <summary>Parses the key-value pairs of a query string or a form body.</summary>
-    /// <returns>Null, or libprocess's error for an invalid escape.</returns>
+    /// <returns>Null, or the error for an invalid escape or too many pairs.</returns>
     public static string? Read(string text, Dictionary<string, string> pairs)
     {
+        if (text.Length > ItemLimit.Max && text.AsSpan().CountAny('&', ';') > ItemLimit.Max)
+        {
+            return ItemLimit.Refusal;
+        }
+
         foreach (var token in text.Split(['&', ';'], StringSplitOptions.RemoveEmptyEntries))
         {
             var parts = token.Split('=', 2);

@@ -21,6 +21,7 @@ internal enum RequestFlaw
     Accept,
     StreamId,
     TooLong,
+    TooManyItems,
     Unreadable,
     Syntax,
     WrongValue,
@@ -63,6 +64,9 @@ internal sealed record RequestMistake(RequestFlaw Kind, string Cause, string Rem
 
     public static RequestMistake TooLong { get; } =
         new(RequestFlaw.TooLong, "its body is too long", "see [master] max_body_bytes");
+
+    public static RequestMistake TooManyItems { get; } =
+        new(RequestFlaw.TooManyItems, "its body has too many items", "split it into several calls");
 
     public static RequestMistake BadGzip { get; } = new(
         RequestFlaw.Unreadable,

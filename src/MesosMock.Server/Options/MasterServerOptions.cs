@@ -33,6 +33,14 @@ internal sealed record MasterServerOptions
     /// <value>Bytes, above 0. Default 256 MiB.</value>
     public long StreamBacklogBytesMax { get; init; } = 256L << 20;
 
+    /// <summary>Bytes that the server may hold for all slow clients together.</summary>
+    /// <value>By default 384 MiB, or one stream's backlog and two bodies if that is more.</value>
+    public long TotalBacklogBytesMax
+    {
+        get => field > 0 ? field : Math.Max(384L << 20, StreamBacklogBytesMax + (2 * BodyBytesMax));
+        init;
+    }
+
     /// <summary>Whether there is a control API.</summary>
     /// <value>Default true.</value>
     public bool IsControlEnabled { get; init; } = true;

@@ -15,7 +15,8 @@ namespace MesosMock.Server.Streams;
 /// connection's output buffer, whose limit is
 /// <see cref="MasterServerOptions.StreamBacklogBytesMax"/>: a flush that does not complete at once
 /// means that it is exceeded. A client is cut if it is still behind when the next event or the end
-/// comes, so that one record always fits, however long.
+/// comes, so that one record always fits, however long. Both queues also count toward
+/// <see cref="Backlogs"/>.
 /// </remarks>
 internal abstract class EventStream(
     string id, WireFormat format, RecordOutput output, StreamContext context)
@@ -38,6 +39,10 @@ internal abstract class EventStream(
     // has other work, such as answering a call.
     private const int EntriesPerRunMax = 128;
 
+    // Queued events are counted in batches, each with its place in a queue that grows by doubling.
+    private const int EventsPerCount = 1024;
+    private const int BytesPerEvent = 32;
+
     private static readonly TimeSpan HoldTime = TimeSpan.FromMilliseconds(2);
 
     // The queue sentinel that ends the event stream.
@@ -46,6 +51,7 @@ internal abstract class EventStream(
     // The queue holds three kinds of entry: RecordIO records, changes of the stream fault for later
     // records, and EndMarker.
     private readonly ConcurrentQueue<object> _waiting = new();
+    private readonly BacklogPart _queued = new(output.Backlog);
     private readonly TaskCompletionSource<StreamEnd> _ended =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
 
@@ -91,6 +97,8 @@ internal abstract class EventStream(
     /// none.</summary>
     protected Effect.Shape? Shape { get; private set; }
 
+    protected Backlog? Backlog => output.Backlog;
+
     private TimeSpan TimeSinceFlush =>
         context.HoldClock.GetElapsedTime(Volatile.Read(ref _flushedAt));
 
@@ -102,7 +110,13 @@ internal abstract class EventStream(
     /// ended.</summary>
     protected void Enqueue(object record)
     {
-        if (_waiting.Count >= EventsWaitingMax)
+        var count = _waiting.Count;
+        if (count > 0 && count % EventsPerCount == 0)
+        {
+            _queued.Resize(count * BytesPerEvent);
+        }
+
+        if (count >= EventsWaitingMax)
         {
             Finish(StreamEnd.BehindBound);
         }
@@ -206,6 +220,7 @@ internal abstract class EventStream(
             }
 
             Flush();
+            _queued.Resize(0);
 
             // Gives up the claim to write the stream. An entry may have been queued just before, so
             // the loop checks again.
@@ -216,6 +231,7 @@ internal abstract class EventStream(
 
     public void Dispose()
     {
+        _queued.Dispose();
         _heartbeats?.Dispose();
         _releaseTimer?.Dispose();
     }

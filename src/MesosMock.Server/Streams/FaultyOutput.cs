@@ -51,7 +51,7 @@ internal sealed class ShapedOutput
     public void Write(ReadOnlyMemory<byte> record, bool isHeartbeat)
     {
         // A single record is exempt from the limit on held bytes, however long it is.
-        var bytesHeld = Interlocked.Add(ref _bytesHeld, record.Length);
+        var bytesHeld = Hold(record.Length);
         if (bytesHeld > _context.BacklogBytesMax && HoldsOthersThan(record))
         {
             _finish(StreamEnd.BehindBound);
@@ -74,6 +74,13 @@ internal sealed class ShapedOutput
     {
         Volatile.Write(ref _isAbandoned, true);
         _items.Writer.TryComplete();
+    }
+
+    /// <returns>The bytes that are held now.</returns>
+    private long Hold(long bytes)
+    {
+        _output.Backlog?.Add(bytes);
+        return Interlocked.Add(ref _bytesHeld, bytes);
     }
 
     private bool HoldsOthersThan(ReadOnlyMemory<byte> record) =>
@@ -102,6 +109,10 @@ internal sealed class ShapedOutput
             // No caller awaits the outcome of this task, so internal errors are reported here.
             _context.Fault.TrySetResult(error);
         }
+        finally
+        {
+            Hold(-Interlocked.Read(ref _bytesHeld));
+        }
     }
 
     /// <returns>Whether there is, or may be, more to do.</returns>
@@ -128,7 +139,7 @@ internal sealed class ShapedOutput
         }
 
         _scheduled.Dequeue();
-        Interlocked.Add(ref _bytesHeld, -next.Bytes.Length);
+        Hold(-next.Bytes.Length);
         var flush = await _output.WriteAsync(next.Bytes.Span);
         var isClientGone = flush.IsCompleted;
         if (isClientGone)
@@ -158,7 +169,7 @@ internal sealed class ShapedOutput
         }
         else if (item.IsHeartbeat && _shape.DropsHeartbeats)
         {
-            Interlocked.Add(ref _bytesHeld, -item.Record.Length);
+            Hold(-item.Record.Length);
         }
         else
         {
@@ -172,7 +183,7 @@ internal sealed class ShapedOutput
         // not send it later.
         if (_shape.Discards || item.IsHeartbeat)
         {
-            Interlocked.Add(ref _bytesHeld, -item.Record.Length);
+            Hold(-item.Record.Length);
         }
         else
         {

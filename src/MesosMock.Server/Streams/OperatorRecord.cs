@@ -16,20 +16,27 @@ internal sealed class RecordPieces : IChunkWriter
 
     private readonly ArrayBufferWriter<byte> _buffer = new();
     private readonly Func<ReadOnlyMemory<byte>, Task> _send;
+    private readonly BacklogPart _held;
     private readonly long _length;
     private long _written;
 
-    public RecordPieces(long length, Func<ReadOnlyMemory<byte>, Task> send)
+    public RecordPieces(long length, Func<ReadOnlyMemory<byte>, Task> send, BacklogPart held)
     {
         _send = send;
+        _held = held;
         var lengthLineBytes = Encoding.ASCII.GetBytes($"{length}\n", _buffer);
         _length = lengthLineBytes + length;
     }
 
     public IBufferWriter<byte> Buffer => _buffer;
 
-    public ValueTask FlushAsync() =>
-        _buffer.WrittenCount < PieceMax ? ValueTask.CompletedTask : new ValueTask(SendAsync());
+    public long BytesAhead { get; set; }
+
+    public ValueTask FlushAsync()
+    {
+        _held.Resize(_buffer.Capacity + BytesAhead);
+        return _buffer.WrittenCount < PieceMax ? ValueTask.CompletedTask : new(SendAsync());
+    }
 
     /// <summary>Sends the remaining buffered bytes.</summary>
     /// <returns>The bytes of the record, including the length line.</returns>
@@ -92,7 +99,7 @@ internal sealed class OperatorRecord(Event @event)
 /// SUBSCRIBED for an operator: one record that shows the whole cluster. It is encoded twice, to
 /// measure it, since its length comes first, and to send it. It is never in memory as a whole.
 /// </summary>
-internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
+internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format, BacklogPart held)
 {
     private static readonly Event Head = new() { Type = EventType.Subscribed };
 
@@ -108,7 +115,7 @@ internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
     {
         var measured = new MeasuredPieces();
         await LargeJsonWriter.WriteAsync(Head, _body, measured);
-        var pieces = new RecordPieces(measured.Length, send);
+        var pieces = new RecordPieces(measured.Length, send, held);
         await LargeJsonWriter.WriteAsync(Head, _body, pieces);
         return await pieces.CompleteAsync();
     }
@@ -117,7 +124,7 @@ internal sealed class SnapshotRecord(ClusterView cluster, WireFormat format)
     {
         var writer = new LargeProtobufWriter();
         var length = await writer.MeasureAsync(Head, _body);
-        var pieces = new RecordPieces(length, send);
+        var pieces = new RecordPieces(length, send, held);
         await writer.WriteAsync(Head, _body, pieces);
         return await pieces.CompleteAsync();
     }

@@ -75,7 +75,8 @@ internal sealed class OperatorStream(
         // Switch threads: encoding the cluster snapshot takes long, and the calling thread has
         // other clients to answer.
         await Task.Yield();
-        var size = await new SnapshotRecord(cluster, Format).WriteAsync(SendAsync);
+        using var held = new BacklogPart(Backlog);
+        var size = await new SnapshotRecord(cluster, Format, held).WriteAsync(SendAsync);
         LogTraffic(size, new TrafficMessage.Snapshot(cluster));
     }
 

@@ -23,6 +23,9 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
 
     private static readonly byte[] LastChunk = "0\r\n\r\n"u8.ToArray();
 
+    /// <summary>Counts what is held for the stream's client; null without a connection.</summary>
+    public Backlog? Backlog { get; private init; }
+
     private static ReadOnlySpan<byte> LineEnd => "\r\n"u8;
 
     /// <summary>
@@ -42,7 +45,10 @@ internal sealed class RecordOutput(PipeWriter body, bool isChunked)
 
         await response.StartAsync();
         await response.BodyWriter.FlushAsync();
-        return new RecordOutput(response.BodyWriter, isChunked);
+        return new RecordOutput(response.BodyWriter, isChunked)
+        {
+            Backlog = context.Features.Get<Backlog>(),
+        };
     }
 
     /// <summary>Writes a chunk, which is sent with the next flush.</summary>

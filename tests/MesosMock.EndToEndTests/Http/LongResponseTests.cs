@@ -21,8 +21,10 @@ public sealed class LongResponseTests : IAsyncLifetime, IDisposable
     public LongResponseTests()
     {
         _socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
-        var listener = KestrelFactory.CreateListener(new(), _socket, NullLoggerFactory.Instance);
-        _server = KestrelFactory.Create(new(), listener, null, NullLoggerFactory.Instance);
+        var backlogs = new Backlogs(long.MaxValue, NullLogger.Instance);
+        var listener = KestrelFactory.CreateListener(_socket, NullLoggerFactory.Instance);
+        _server =
+            KestrelFactory.Create(new(), listener, null, NullLoggerFactory.Instance, backlogs);
     }
 
     public Task InitializeAsync() => _server.StartAsync(_response, default);

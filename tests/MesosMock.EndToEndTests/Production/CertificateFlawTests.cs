@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using MesosMock.Server.Http;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -30,9 +31,10 @@ public sealed class CertificateFlawTests
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, default);
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         var port = ((IPEndPoint)socket.LocalEndPoint!).Port;
-        var listener = KestrelFactory.CreateListener(options, socket, NullLoggerFactory.Instance);
+        var backlogs = new Backlogs(long.MaxValue, NullLogger.Instance);
+        var listener = KestrelFactory.CreateListener(socket, NullLoggerFactory.Instance);
         using var server =
-            KestrelFactory.Create(options, listener, tls, NullLoggerFactory.Instance);
+            KestrelFactory.Create(options, listener, tls, NullLoggerFactory.Instance, backlogs);
         await server.StartAsync(new EmptyAnswers(), CancellationToken.None);
         using var open = new RawConnection(port);
         await open.StartTlsAsync(TlsMaster.Trusting(authority, "localhost"));

@@ -34,7 +34,7 @@ internal sealed class EndpointHarness : IDisposable
                 Traffic = Traffic,
             },
             Hosts = new("localhost"),
-            Bodies = new RequestBodyReader(1 << 20, NullLogger.Instance),
+            Bodies = new RequestBodyReader(8 << 20, NullLogger.Instance),
             Journal = Journal,
             Notes = new(hub, NullLogger.Instance, time),
             Waits = waits,

@@ -37,6 +37,8 @@ public sealed class ItemPagesTests
 
     private sealed class Whole : IChunkWriter
     {
+        public long BytesAhead { get; set; }
+
         private int _flushed;
 
         public ArrayBufferWriter<byte> Bytes { get; } = new();

@@ -44,7 +44,7 @@ public sealed class LargeAnswerTests
         WireCodec.Write(OperatorEvents.Subscribed(view, format), format, expected);
         var pieces = new List<byte[]>();
 
-        var size = await new SnapshotRecord(view, format).WriteAsync(piece =>
+        var size = await new SnapshotRecord(view, format, new(null)).WriteAsync(piece =>
         {
             pieces.Add(piece.ToArray());
             return Task.CompletedTask;
