@@ -14,7 +14,7 @@ namespace MesosMock.EndToEndTests.Lint;
 /// <summary>No copy that the mock keeps quotes a call's values. Each place of the schema gets a
 /// marker, in valid, refused and malformed calls of both formats.</summary>
 [Trait(Tier.Name, Tier.Races)]
-public sealed class QuotedValueTests : IAsyncLifetime
+public sealed class QuotedValueTests : IAsyncLifetime, IDisposable
 {
     private const string Header = "a header";
     private const string Query = "the query";
@@ -69,9 +69,14 @@ public sealed class QuotedValueTests : IAsyncLifetime
 
     public async Task DisposeAsync()
     {
-        _other.Dispose();
         await _scheduler.DisposeAsync();
         await _master.DisposeAsync();
+    }
+
+    public void Dispose()
+    {
+        _other.Dispose();
+        _log.Dispose();
     }
 
     [Fact]

@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Configuration;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;

@@ -123,7 +123,7 @@ public sealed class TextFieldKeyTests : IDisposable
                 return () => draft.Text;
             case "filter":
                 _console.Press("4", "/");
-                return () => _console.App.Pane.Filter;
+                return () => _console.App.Pane.Filter ?? "";
             default:
                 var page = new TextPage("page", "text");
                 Context.Open(page);

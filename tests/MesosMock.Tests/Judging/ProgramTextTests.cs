@@ -1,5 +1,3 @@
-using MesosMock.Simulation.Judging;
-
 namespace MesosMock.Tests.Judging;
 
 public sealed class ProgramTextTests
