@@ -14,19 +14,24 @@ internal sealed class FailureSources(Simulator simulator)
     private bool IsOn => simulator.Journal.IsKept;
 
     /// <summary>Announces the ratios and rules that the configuration has gained.</summary>
-    public void OnConfigured()
+    /// <param name="before">The values that applied until now; null at the start. A ratio that an
+    /// action has set keeps that action's story when it is saved.</param>
+    public void OnConfigured(EmulationValues? before = null)
     {
         var options = LiveOptions.Of(simulator.Options);
         var ratios = ConfiguredFailures.RatiosOf(options);
         var rules = ConfiguredFailures.DescribeRules(options);
-        var ofRatios = ratios.Select(ratio => $"{ratio.Key.ConfigurationName} = {ratio.Value}");
-        string[] all = [.. ofRatios, .. rules];
-        var hasNew = !_announced.IsSupersetOf(all);
+        string[] all = [.. ratios.Select(TextOf), .. rules];
+        var changed = ratios.Where(one => before is not { } old || one.Key.Read(old) != one.Value);
+        var hasNew = !_announced.IsSupersetOf(changed.Select(TextOf).Concat(rules));
         _announced = [.. all];
         if (hasNew && IsOn)
         {
             Announce(new(string.Join(", ", all), ratios, HasRules: rules.Count > 0, Fault: null));
         }
+
+        static string TextOf(SettingValue ratio) =>
+            $"{ratio.Key.ConfigurationName} = {ratio.Value}";
     }
 
     /// <summary>Announces a fault of the configuration, before it is armed.</summary>

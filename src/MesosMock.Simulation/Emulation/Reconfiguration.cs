@@ -8,13 +8,14 @@ internal static class Reconfiguration
 {
     public static void Apply(LiveOptions options, Simulator simulator)
     {
+        var before = simulator.SettingOverrides.Lasting;
         var resources = KeepCompetitors(options.Resources, simulator);
         simulator.Options = simulator.Options.With(options with { Resources = resources });
         simulator.SettingOverrides.Configure(EmulationValues.Of(simulator.Options));
         simulator.TaskRules = new(simulator.Options);
         simulator.ExecutorRules = new(simulator.Options);
         simulator.RealTasks?.Reconfigure();
-        simulator.FailureSources.OnConfigured();
+        simulator.FailureSources.OnConfigured(before);
         simulator.Faults.Reconfigure(options.Faults);
     }
 
