@@ -158,9 +158,11 @@ internal static class ScenarioWriter
         ScenarioText bare, ClusterOptions options, ScenarioSource source)
     {
         // In a scenario tasks keep running, a recovery has a limit, and a ratio sends the states
-        // of Mesos. The step for a failure with another state says so itself.
+        // of Mesos. The step for a failure with another state says so itself. The usual agents
+        // take the place of stand-ins, which are processes.
         var meant = options.KeepingTasksRunning() with
         {
+            Agents = options.Agents is [] ? new ClusterOptions().Agents : options.Agents,
             Design = options.Design.WithTimeLimit(),
             TaskState = options.TaskState with { FollowCapabilities = true },
         };

@@ -26,16 +26,17 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
     /// <returns>The path of the burst's file; null if it cannot be written.</returns>
     public string? Write(int burst, string text)
     {
+        var loaded = ScenarioReader.Read($"burst-{burst}", text, ScenarioOverrides.None);
+        if (ReadBack.FindProblem(loaded.Problems) is { } cause)
+        {
+            ReportUnwritten(burst, cause);
+            return null;
+        }
+
         lock (_lock)
         {
             try
             {
-                var loaded = ScenarioReader.Read($"burst-{burst}", text, ScenarioOverrides.None);
-                if (ReadBack.FindProblem(loaded.Problems) is { } cause)
-                {
-                    throw new IOException(cause);
-                }
-
                 var content = Encoding.UTF8.GetBytes(text);
                 var path = FindUnchanged(burst);
                 if (path is null)
@@ -54,7 +55,7 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
             {
                 // The search goes on if a scenario file cannot be written; its summary prints the
                 // file's content instead.
-                errors.WriteLine(SafeText.Of($"burst-{burst} cannot be written: {error.Message}"));
+                ReportUnwritten(burst, error.Message);
                 return null;
             }
         }
@@ -97,5 +98,13 @@ internal sealed class FindingFolder(string folder, TextWriter errors)
 
         UserFile.Write(path, OutputKind.Empty, content);
         return path;
+    }
+
+    private void ReportUnwritten(int burst, string cause)
+    {
+        lock (_lock)
+        {
+            errors.WriteLine(SafeText.Of($"burst-{burst} cannot be written: {cause}"));
+        }
     }
 }

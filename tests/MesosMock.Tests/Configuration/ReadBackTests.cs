@@ -32,6 +32,16 @@ public sealed class ReadBackTests
     }
 
     [Fact]
+    public void A_cluster_whose_agents_were_not_configured_can_be_exported()
+    {
+        var options = new MasterServerOptions { Cluster = new() { Agents = [] } };
+        var run = new HandRun(new FrameworkTraits(), options);
+        run.Act("agents add 3", 30);
+
+        Assert.Equal("", ScenarioWriter.Write(SourceOf(run)).Problem);
+    }
+
+    [Fact]
     public void A_finding_of_explore_is_not_written_if_it_would_not_load()
     {
         using var folder = new TemporaryFolder();
