@@ -270,8 +270,13 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
 
         var changesProcess = ActionLines.ChangesProcess(run.Variables.Fill(line));
         run.Subject.Disturb(line, changesProcess);
-        run.HasUnjudgedFailure |= changesProcess
-            || run.Cluster.Simulator.Observers.Failures.State.Newest == outcome.Sequence;
+
+        // A ratio of 0 has the role of a failure, but begins none.
+        var isFailure = changesProcess
+            || (past?.Info.Role is ActionRole.Failure or ActionRole.AgentFailure
+                && run.Cluster.Simulator.Observers.Failures.State.Newest == outcome.Sequence);
+        run.HasUnjudgedFailure |= isFailure;
+        run.HasUnjudgedRecovery |= isFailure;
     }
 
     private Task<LineOutcome> StartLine(Step step, string line)

@@ -27,23 +27,33 @@ internal sealed class ScenarioEnd(ScenarioRun run, WaitSteps waits)
         return [];
     }
 
-    /// <summary>Awaits the end of a problem that the framework has after the last step.</summary>
+    /// <summary>Awaits the recovery of a framework that has a problem after the last step, or that
+    /// has yet to meet the rest of a failure about which no step has asked the judge.</summary>
     public IEnumerable<bool> JudgeLastProblem()
     {
+        var subject = run.Subject;
         var isExitMeant = run.Scenario.AllSteps.Any(step => step.AwaitsExit);
-        var isJudged = run.Results.Implied is not [];
-        var hasProblem = run.Subject is { Replicas: not null, IsBlamed: true };
-        return MayPass && hasProblem && !isExitMeant && !isJudged
-            ? AwaitRecovery("it was not steady after the last step, so the mock has judged that")
+        var mayJudge = subject.Replicas is not null && run.Results.Implied is [] && !isExitMeant;
+
+        // The tasks that the first failure has merely found may be only the start of the work.
+        var knowsWork = !run.Scenario.NeedsWork && run.Scenario.Steps.Any(one => one.IsOnlySteady);
+        var isHarmed = subject.IsBlamed
+            && (knowsWork || subject.Problem is { Damage: Damage.Lost or Damage.Dead });
+        var isAhead = knowsWork && run.HasUnjudgedRecovery
+            && (subject.IsFailureUnderWay || subject.Doubt is { EndsByItself: true });
+        const string Reason = "the last step ended before the recovery, so the mock has judged it";
+        return MayPass && mayJudge && (isHarmed || isAhead)
+            ? AwaitRecovery(Reason).Concat(waits.FinishRecovery())
             : [];
     }
 
-    /// <summary>An error of the linter fails a file that says nothing about the linter.</summary>
+    /// <summary>An error of the linter fails a file that does not allow for it.</summary>
     public void JudgeFindings()
     {
         var lint = run.Cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
-        var error = lint.From(Severity.Error).FirstOrDefault(one => one.LastEntry > run.StartEntry);
-        if (!MayPass || error is null || run.Scenario.AllSteps.Any(step => step.AsksLinter))
+        var error = lint.From(Severity.Error).FirstOrDefault(one => one.LastEntry > run.StartEntry
+            && !run.Scenario.AllSteps.Any(step => Allows(step, one.Rule)));
+        if (!MayPass || error is null)
         {
             return;
         }
@@ -57,6 +67,12 @@ internal sealed class ScenarioEnd(ScenarioRun run, WaitSteps waits)
             Details = [violation],
         });
     }
+
+    /// <summary>Whether a step waits for a rule's finding, or has its own rule for findings.
+    /// </summary>
+    private static bool Allows(Step step, string rule) => step.Verb == Verb.Never
+        ? step.AsksLinter && (step.Otherwise != Verdict.Fail || step.Until is not null)
+        : step.LintRule == rule;
 
     private IEnumerable<bool> AwaitRecovery(string reason)
     {

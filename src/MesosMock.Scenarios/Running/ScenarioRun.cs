@@ -96,6 +96,9 @@ internal sealed class ScenarioRun(
     /// <summary>Whether a failure was injected, and no <c>expect</c> has ended since.</summary>
     public bool HasUnjudgedFailure { get; set; }
 
+    /// <summary>The same for an <c>expect</c> that has <c>steady</c>.</summary>
+    public bool HasUnjudgedRecovery { get; set; }
+
     /// <summary>The journal's last entry when the newest wait ended.</summary>
     public long AwaitedUpTo { get; set; }
 

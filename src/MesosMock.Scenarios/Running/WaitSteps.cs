@@ -43,6 +43,7 @@ internal sealed class WaitSteps(ScenarioRun run)
 
         run.AwaitedUpTo = run.Journal.Last;
         run.HasUnjudgedFailure &= step.Verb != Verb.Expect;
+        run.HasUnjudgedRecovery &= !(step.Verb == Verb.Expect && watch.AsksJudge);
         var hasHeld = watch.Verdict is Verdict.Pass or Verdict.Weak || watch.Judgement.IsAsked;
         _hasSeenEntries |= hasHeld && step.Verb == Verb.Expect && watch.HasSeenEntries;
         if (isClosing && hasHeld && !IsCheck)

@@ -53,8 +53,9 @@ public sealed class SentTextTests : IDisposable
         var steps = cases.Select(sent => sent.Line.Replace("{", "{{").Replace("}", "}}"))
             .Select(line => $"{{ do = [{ScenarioWriter.Quote(line)}, 'work'] }},\n");
         var file = _folder.PathOf("texts.toml");
+        const string End = "{ expect = 'process(EXITED)', within = '2m' }";
         await File.WriteAllTextAsync(
-            file, $"cluster.speed = 10\nstep = [{{ do = 'work' }},\n{string.Concat(steps)}]");
+            file, $"cluster.speed = 10\nstep = [{{ do = 'work' }},\n{string.Concat(steps)}{End}]");
         using var progress = new SemaphoreSlim(0);
         List<string> received = [];
 
@@ -75,8 +76,6 @@ public sealed class SentTextTests : IDisposable
                 received.Add(await ReadTextAsync(runner, updates));
                 progress.Release();
             }
-
-            await new TaskCompletionSource().Task.WaitAsync(cancellationToken);
         }
     }
 

@@ -117,6 +117,7 @@ public sealed class FileAndScenarioTests : IDisposable
                     Master = cluster.Url,
                     Services = ["a", "b", "c"],
                     BatchSlots = 0,
+                    StateDirectory = _folder.Path,
                 }).RunAsync(token);
             },
             Options with

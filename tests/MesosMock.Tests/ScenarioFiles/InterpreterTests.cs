@@ -1,8 +1,7 @@
 namespace MesosMock.Tests.ScenarioFiles;
 
 /// <summary>Tests how the steps of a scenario are executed, on a clock that the test
-/// advances. The framework does only what a test tells it to, so the step that the mock adds
-/// after a last failure often fails.</summary>
+/// advances.</summary>
 public sealed class InterpreterTests
 {
     private const string Recovery = """
@@ -30,7 +29,7 @@ public sealed class InterpreterTests
     [InlineData("{ wait = 'event(SUBSCRIBED, framework={framework})' }", "pass: 0")]
     [InlineData("{ wait = 'process(STARTED) and not process(EXITED)' }", "pass: 0")]
     [InlineData("{ do = 'fault add conn.reset --at 5s' }, { expect = 'not fault(*)' },"
-        + "{ expect = 'fault(conn.reset) == 1' }", "pass pass pass fail: 1")]
+        + "{ expect = 'fault(conn.reset) == 1' }", "pass pass pass: 0")]
     [InlineData("{ wait = 'steady or call(*)' }, { do = 'heal' }, { expect = 'steady' }",
         "pass pass fail: 1")]
     [InlineData("{ let = { n = 'count(agent(*))' } }, { do = 'agents add {n}' },"
@@ -152,8 +151,8 @@ public sealed class InterpreterTests
 
     [Theory]
     [InlineData("", "fail pass skipped: 1")]
-    [InlineData(", otherwise = 'weak'", "weak pass pass pass: 0")]
-    [InlineData(", until = 'cut'", "pass pass pass pass: 0")]
+    [InlineData(", otherwise = 'weak'", "weak pass pass: 0")]
+    [InlineData(", until = 'cut'", "pass pass pass: 0")]
     public void A_never_step_of_a_scenario_stays_active_during_the_following_steps(
         string keys, string expected)
     {
@@ -168,7 +167,7 @@ public sealed class InterpreterTests
 
     [Theory]
     [InlineData("", "pass pass fail: 1")]
-    [InlineData(", since = 'first'", "pass pass pass fail: 1")]
+    [InlineData(", since = 'first'", "pass pass pass: 0")]
     public void A_scenario_step_counts_events_since_the_last_action_or_a_step_it_names(
         string keys, string expected)
     {
@@ -222,7 +221,7 @@ public sealed class InterpreterTests
             { after = "9s", do = "heal" },
             """);
 
-        Assert.Equal("pass pass fail: 1", stage.Finish());
+        Assert.Equal("pass pass: 0", stage.Finish());
         Assert.StartsWith("3 rounds; 1 refused", Details(stage, 0)[0]);
     }
 
@@ -260,7 +259,7 @@ public sealed class InterpreterTests
         stage.World.Launch("a),task(b", "a");
         stage.World.Launch("b", "b");
 
-        Assert.Equal("pass fail: 1", stage.Finish());
+        Assert.Equal("pass: 0", stage.Finish());
         Assert.Equal("b", Assert.Single(stage.World.Framework.Record.Tasks).Id.Value);
     }
 

@@ -10,6 +10,8 @@ public sealed class ScenarioEndTests
     private const string Steady = "{ wait = 'steady', within = '60s' }";
     private const string Fail = "{ do = 'tasks force task(state=RUNNING) FAILED --mode one' }";
     private const string Told = "{ expect = 'event(UPDATE, state=FAILED)' }";
+    private const string Kill = "{ do = 'agents kill agent({agent})' }";
+    private const string Nothing = "{ expect = 'count(agent(*)) > 0' }";
 
     [Theory]
     [InlineData(Fail, Bug.IgnoresFailed)]
@@ -17,6 +19,7 @@ public sealed class ScenarioEndTests
     [InlineData($"{Fail}, {{ wait = 'event(UPDATE, state=FAILED)' }}", Bug.IgnoresFailed)]
     [InlineData($"{{ never = 'call(KILL)' }}, {Fail}", Bug.IgnoresFailed)]
     [InlineData($"{{ repeat = 2, step = [{{ expect = 'steady' }}, {Fail}] }}", Bug.None)]
+    [InlineData($"{Kill}, {Nothing}", Bug.WaitsForUnreachable)]
     [InlineData("{ do = 'master failover' }", Bug.NeverResubscribes)]
     [InlineData("{ do = 'restart' }", Bug.ForgetsItsId)]
     [InlineData(
@@ -38,6 +41,8 @@ public sealed class ScenarioEndTests
     [InlineData($"{Steady}, {Fail}, {{ expect = 'steady' }}")]
     [InlineData($"{Steady}, {{ do = 'time speed 2' }}")]
     [InlineData(Steady)]
+    [InlineData("{ wait = 'event(SUBSCRIBED)' }, { do = 'frameworks no-offers all --for 5s' },"
+        + "{ after = '20s', expect = 'count(task(state=RUNNING)) == 3' }")]
     public async Task A_file_that_leaves_nothing_unjudged_gets_no_further_step(string steps)
     {
         var result = await HandRun.PlayAsync($"step = [{steps}]", Bug.None);
@@ -58,12 +63,13 @@ public sealed class ScenarioEndTests
     }
 
     [Fact]
-    public async Task A_pass_does_not_claim_tasks_that_are_out_of_reach()
+    public async Task A_pass_does_not_claim_tasks_that_the_cluster_keeps_from_running()
     {
-        const string Kill = "{ do = 'agents kill agent({agent})' }";
+        const string Withhold = "{ do = 'frameworks no-offers all' }";
 
         var result = await HandRun.PlayAsync(
-            $"step = [{Steady}, {Kill}, {{ expect = 'count(agent(*)) > 0' }}]", Bug.None);
+            $"step = [{Steady}, {Withhold}, {Fail}, {{ after = '5s', expect = 'fault(*) >= 0' }}]",
+            Bug.None);
 
         Assert.Equal("pass", result.Word);
         Assert.DoesNotContain("kept", TextReport.Summarize(result));
@@ -73,6 +79,7 @@ public sealed class ScenarioEndTests
     [InlineData(Bug.NeverAcknowledges, "count(agent(*)) > 0", "", "fail")]
     [InlineData(Bug.None, "count(agent(*)) > 0", "", "pass")]
     [InlineData(Bug.NeverAcknowledges, "lint(ACK-MISSING)", "", "pass")]
+    [InlineData(Bug.NeverAcknowledges, "not lint(KILL-STORM)", "", "fail")]
     [InlineData(Bug.NeverAcknowledges, "count(agent(*)) > 0", "'ACK-*'", "pass")]
     public async Task An_error_of_the_linter_fails_a_file_that_does_not_allow_for_it(
         Bug bug, string expression, string ignored, string verdict)

@@ -83,11 +83,13 @@ internal sealed class TestHost : IScenarioHost
         }
     }
 
-    /// <returns>The verdicts of the steps, and the exit code.</returns>
+    /// <returns>The verdicts of the file's steps, and the exit code for them. The framework does
+    /// only what a test tells it to, so the steps that the mock adds are left out.</returns>
     public string Finish()
     {
         Pass(1000);
-        return string.Join(' ', Result!.Steps.Select(step => ScenarioResult.WordOf(step.Verdict)))
-            + $": {ScenarioOutcome.Of([Result]).ExitCode}";
+        var own = Result! with { Steps = [.. Result.Steps.Take(Result.Scenario.AllSteps.Count())] };
+        return string.Join(' ', own.Steps.Select(step => ScenarioResult.WordOf(step.Verdict)))
+            + $": {ScenarioOutcome.Of([own]).ExitCode}";
     }
 }

@@ -56,8 +56,8 @@ public sealed class WatchedScenarioTests
     {
         var steps = $$"""
             { wait = 'steady' }, { do = {{lines}} },
-            { wait = 'count(agent(*)) > 0', hold = '2s' }, { do = 'time resume' },
-            { expect = 'count(agent(*)) > 0' },
+            { wait = 'count(agent(*)) > 0', hold = '2s' },
+            { do = ['break clear', 'time resume'], optional = true },
             """;
 
         var result = await PlayAsync(steps, new());
