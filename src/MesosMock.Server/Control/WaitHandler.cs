@@ -15,9 +15,6 @@ internal sealed class WaitHandler(EndpointServices services)
     private const string FailOnExit = "fail_on_exit";
     private const string FailOnMiss = "fail_on_miss";
 
-    // Stands in for the expression of a request that only asks whether the framework has exited.
-    private const string AlwaysTrue = "count(agent(*)) >= 0";
-
     public static readonly string[] Keys =
         ["expr", "timeout", "after", Never, FailOnExit, FailOnMiss];
 
@@ -154,14 +151,9 @@ internal sealed class WaitHandler(EndpointServices services)
         services.Loop.Scheduler is { IsExitExpected: true }
         || await _answers.MayExitAsync(exitCode);
 
-    /// <returns>Null unless the last action has hit nothing.</returns>
-    private async Task<Doubt?> FindMissAsync()
-    {
-        var before = services.Journal.LastAction - 1;
-        var failures =
-            await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.Failures.State);
-        return failures.HasOnlyMissed(before) ? failures.Miss : null;
-    }
+    /// <inheritdoc cref="FailureState.MissOfAction"/>
+    private ValueTask<Doubt?> FindMissAsync() => services.Loop.ReadAsync(
+        static cluster => cluster.Simulator.Observers.Failures.State.MissOfAction);
 
     private async Task<ControlAnswer> AnswerAsync(
         HttpContext context, PendingWait wait, WaitRequest asked, int? exitCode)
@@ -215,7 +207,7 @@ internal sealed class WaitHandler(EndpointServices services)
         after = null;
         var asksOnlyForExit = request.Find("expr")?.Text() is ""
             && request.Find(FailOnExit)?.ValueKind == JsonValueKind.True;
-        var text = asksOnlyForExit ? AlwaysTrue : request.Find("expr")?.Text();
+        var text = asksOnlyForExit ? WaitExpression.AlwaysTrue : request.Find("expr")?.Text();
         if (text is null)
         {
             return "\"expr\" must be a text such as \"count(task(state=RUNNING)) == 6\"";

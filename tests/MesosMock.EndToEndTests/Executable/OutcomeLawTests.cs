@@ -69,7 +69,7 @@ public sealed class OutcomeLawTests
         {
             (_, Ending.Passes) => 0,
             (_, Ending.Fails or Ending.IsWeak) => 1,
-            ("scenario", Ending.IsUnjudged) or ("run", Ending.LosesReport) => 1,
+            ("scenario" or "ctl", Ending.IsUnjudged) or ("run", Ending.LosesReport) => 1,
             (_, Ending.LosesReport) => 2,
             (_, Ending.NoFramework) => 3,
             (_, Ending.Signal or Ending.Kill) => 130,
@@ -115,9 +115,11 @@ public sealed class OutcomeLawTests
                 var isLast = new[] { output, errors }
                     .Any(text => text.TrimEnd().Split('\n')[^1].StartsWith(line));
 
-                // A line of ctl that fails has the last word itself.
                 holds["exit code"] = code == draw.ExitCode;
-                holds["last line"] = isLast || (draw.Command == "ctl" && code < 2);
+
+                // The last line of a ctl script has the last word itself.
+                holds["last line"] =
+                    isLast || draw is { Command: "ctl", Ending: Ending.Passes or Ending.Fails };
                 holds["annotations"] = draw is not { Command: "grade", IsGitHub: true }
                     || output.Contains("\n::error ") == isRed;
             }
@@ -158,7 +160,7 @@ public sealed class OutcomeLawTests
         private string WriteConfiguration()
         {
             var isShort = draw.Ending == Ending.Fails
-                || draw is { Command: "scenario", Ending: Ending.IsUnjudged };
+                || draw is { Command: not "run", Ending: Ending.IsUnjudged };
             return Write("c.toml", $"""
                 like_mesos = true
                 mesos.agent_count = {TaskCount + 1}
@@ -218,11 +220,19 @@ public sealed class OutcomeLawTests
             var lines = draw.Ending switch
             {
                 Ending.NoFramework => "",
-                Ending.TestsNothing => "fault add kill.lost\nwait steady",
-                Ending.IsUnjudged => Fail,
-                _ => $"{Fail}\nwait steady",
+                Ending.TestsNothing => "fault add kill.lost\nheal\nwait steady",
+                Ending.IsUnjudged when draw.Command == "run" => Fail,
+                Ending.IsUnjudged => $"{Fail}\nwait event(UPDATE, state=FAILED)",
+                _ => $"{Fail}\nwait steady\nratio set task_failed=0",
             };
-            var start = draw.Ending == Ending.NoFramework ? "state" : "wait steady --timeout 2m";
+            var start = draw switch
+            {
+                { Ending: Ending.NoFramework } => "state",
+
+                // A script that waits for steady would judge its last failure itself.
+                { Command: "run", Ending: Ending.IsUnjudged } => $"wait {Runs} --timeout 2m",
+                _ => "wait steady --timeout 2m",
+            };
             var script = await MockCommand.RunAsync(
                 "ctl", "--port", $"{mock.Port}", "--file", Write("a.ctl", $"{start}\n{lines}"));
             var run = await mock.StopAsync(signal);

@@ -4,8 +4,6 @@ namespace MesosMock.Scenarios.Grading;
 internal static class CheckStepWriter
 {
     // A scenario file has no step verb that only lets time pass.
-    private const string AlwaysTrue = "count(agent(*)) >= 0";
-
     public static string Write(CheckStep source)
     {
         var values = ValuesOf(source).Where(pair => pair.Value is not null).ToList();
@@ -31,7 +29,7 @@ internal static class CheckStepWriter
         var condition = step.Verb switch
         {
             Verb.Do => ("when", Quote(step.Expression)),
-            Verb.Sleep => ("need", Quote(AlwaysTrue)),
+            Verb.Sleep => ("need", Quote(WaitExpression.AlwaysTrue)),
             Verb.Let => ("let", WriteCounts(step)),
             _ => (TextTypes.WordOf(step.Verb), Quote(step.Expression)),
         };

@@ -49,6 +49,10 @@ internal sealed record FailureState
     /// <summary>Why the newest failure has tested nothing, if it has not.</summary>
     public Doubt Miss { get; init; } = Doubt.NotInjected;
 
+    /// <summary>Why the newest failure of an action has tested nothing; null if it has hit a
+    /// target, and without one.</summary>
+    public Doubt? MissOfAction { get; init; }
+
     /// <summary>The newest failure whose outage was shortened.</summary>
     public long NewestShortened { get; init; }
 

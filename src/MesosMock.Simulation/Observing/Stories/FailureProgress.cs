@@ -120,6 +120,7 @@ internal sealed class FailureProgress(List<StoryDraft> stories, Simulator simula
         var shortened = failures.FindLast(story => story.Cause.FullOutage is not null);
         var hit = failures.FindLast(story => !story.Cause.HasHitNothing);
         var noticed = failures.FindLast(story => story.Cause.IsNoticed);
+        var ofAction = failures.FindLast(story => story.Head.Source == StorySource.Action);
         _state = new FailureState
         {
             Planned = planned,
@@ -131,6 +132,7 @@ internal sealed class FailureProgress(List<StoryDraft> stories, Simulator simula
             NewestNoticed = Math.Max(_state.NewestNoticed, NumberOf(noticed)),
             NewestTold = NumberOf(failures.FindLast(story => story.Cause.HasReachedFramework)),
             Miss = failures.LastOrDefault()?.Cause.Miss ?? Doubt.NotInjected,
+            MissOfAction = ofAction is { Cause.HasHitNothing: true } ? ofAction.Cause.Miss : null,
             NewestShortened = NumberOf(shortened),
             FullOutage = shortened?.Cause.FullOutage ?? TimeSpan.Zero,
         };

@@ -6,6 +6,9 @@ namespace MesosMock.Simulation.Waits;
 /// </summary>
 internal sealed class WaitExpression
 {
+    /// <summary>An expression that holds at once.</summary>
+    public const string AlwaysTrue = "count(agent(*)) >= 0";
+
     private readonly WaitNode _root;
 
     private WaitExpression(WaitNode root, WaitParser parser)

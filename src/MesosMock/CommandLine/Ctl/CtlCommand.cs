@@ -118,12 +118,6 @@ internal static class CtlCommand
                 return Usage(problem, context);
             }
 
-            if (code == ExitCodes.Good && script.Untested is { } outcome)
-            {
-                await context.Error.WriteLineAsync(outcome.Line);
-                return outcome.ExitCode;
-            }
-
             return code;
         }
         catch (HttpRequestException error)

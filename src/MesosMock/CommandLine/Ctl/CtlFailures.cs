@@ -1,45 +1,40 @@
 namespace MesosMock.CommandLine;
 
-/// <summary>Follows whether the failures of a ctl script have tested the framework. A script is a
-/// test if it waits for <c>steady</c>; any other only controls the mock.</summary>
-internal sealed class CtlFailures(CtlSender sender)
+/// <summary>Follows whether the failures of a ctl script were judged. A script is a test if it
+/// waits for <c>steady</c>; any other only controls the mock.</summary>
+internal sealed class CtlFailures
 {
     private bool _isTest;
+    private bool _isJudged;
 
-    // The place of the newest failure, as long as it is the last action.
-    private string? _lastAction;
-    private string? _unjudged;
-    private string? _missed;
+    /// <summary>The file and line of the last failure; null for none.</summary>
+    public string? Place { get; private set; }
 
-    /// <summary>Why a script whose lines have all succeeded is no success; null if it is.</summary>
-    public RunOutcome? Untested => (_isTest, _unjudged, _missed) switch
+    /// <summary>The wait that judges the last failure after the last line; null for none. Only this
+    /// one fails on a miss, since a later line may make an earlier failure hit.</summary>
+    public CtlRequest? LastWait
     {
-        (true, { } place, _) =>
-            RunOutcome.Unclear($"{place}: no wait follows this failure; add wait steady"),
-        (true, _, { } place) => RunOutcome.Unclear($"{place}: this failure has hit nothing"),
-        _ => null,
-    };
+        get
+        {
+            var expression = _isJudged ? WaitExpression.AlwaysTrue : SteadyCondition.Word;
+            return _isTest && Place is not null
+                ? CtlRequest.FromWords([CtlQuery.Wait, expression]).FailingOnMiss()
+                : null;
+        }
+    }
 
     /// <summary>Notes a line that has succeeded.</summary>
-    public async Task AddAsync(string place, CtlRequest request, CancellationToken token)
+    public void Add(string place, CtlRequest request)
     {
-        if (request.Action?.Action.Info.Role is { } role)
+        if (request.Action?.Action.Info.Role is ActionRole.Failure or ActionRole.AgentFailure)
         {
-            var isFailure = role is ActionRole.Failure or ActionRole.AgentFailure;
-            _lastAction = isFailure ? place : null;
-            _unjudged = _lastAction ?? _unjudged;
+            Place = place;
+            _isJudged = false;
         }
-        else if (request.IsWait)
+        else if (request.AwaitsSteady)
         {
-            _unjudged = null;
-            _isTest |= request.AwaitsSteady;
-            if (_isTest && _lastAction is not null)
-            {
-                // The wait itself must pass, since a later line may still make the failure hit.
-                var always = CtlRequest.FromWords([CtlQuery.Wait, "count(agent(*)) >= 0"]);
-                var answer = await sender.SendAsync(always.FailingOnMiss(), token);
-                _missed = answer.IsGood ? null : _lastAction;
-            }
+            _isTest = true;
+            _isJudged = true;
         }
     }
 }

@@ -87,7 +87,7 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
         return FromWords(wholeLineAsOneWord);
     }
 
-    /// <summary>Makes a wait unclear if the last action has hit nothing.</summary>
+    /// <summary>Makes a wait unclear if the last failure has hit nothing.</summary>
     public CtlRequest FailingOnMiss()
     {
         var body = Body?.DeepClone().AsObject();

@@ -20,20 +20,34 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     // The prefix of ctl script lines that were copied from the manual or from a shell.
     private const string Command = $"{CommandLineProgram.Name} {CtlCommand.Name} ";
 
-    private readonly CtlFailures _failures = new(sender);
+    private readonly CtlFailures _failures = new();
     private JsonNode? _lastActionSequence;
 
     /// <summary>Whether no line of the ctl script was run.</summary>
     public bool IsEmpty { get; private set; } = true;
 
-    /// <inheritdoc cref="CtlFailures.Untested"/>
-    public RunOutcome? Untested => _failures.Untested;
-
     /// <returns>The exit code: that of the line that failed, if one did.</returns>
-    public Task<int> RunAsync(string path, CancellationToken cancellationToken) =>
-        path == StandardInput
+    public async Task<int> RunAsync(string path, CancellationToken cancellationToken)
+    {
+        var code = await (path == StandardInput
             ? RunInputAsync(cancellationToken)
-            : RunFileAsync(path, cancellationToken);
+            : RunFileAsync(path, cancellationToken));
+        if (code != ExitCodes.Good || _failures is not { LastWait: { } wait, Place: { } place })
+        {
+            return code;
+        }
+
+        var answer = await sender.SendAsync(wait, cancellationToken);
+        if (answer.IsGood)
+        {
+            return ExitCodes.Good;
+        }
+
+        code = (printer with { Place = place }).Print(wait, answer);
+        var outcome = new RunOutcome(code, $"the mock saw no recovery from the failure of {place}");
+        await context.Error.WriteLineAsync(outcome.Line);
+        return outcome.ExitCode;
+    }
 
     /// <returns>The request; null for an empty line or a comment.</returns>
     private static CtlRequest? Read(string text)
@@ -221,7 +235,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
             _lastActionSequence = JsonNode.Parse(answer.Text)?["seq"];
         }
 
-        await _failures.AddAsync(place, request, cancellationToken);
+        _failures.Add(place, request);
         return code;
     }
 
