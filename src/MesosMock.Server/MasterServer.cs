@@ -89,9 +89,6 @@ internal sealed class MasterServer : IAsyncDisposable
     /// <see cref="StopAsync"/>.</summary>
     public ClusterSummary Summary => _services.Loop.Summary;
 
-    /// <summary>The linter's findings at the time <see cref="StopAsync"/> was called.</summary>
-    public LintView Findings { get; private set; } = LintView.Off;
-
     /// <summary>Whether other computers can use the control API without a token.</summary>
     public bool IsControlOpen { get; private set; }
 
@@ -267,14 +264,6 @@ internal sealed class MasterServer : IAsyncDisposable
     private async Task ReleasePortsAsync()
     {
         EndJumps();
-
-        // Read the lint findings before shutdown closes the event streams, because frameworks are
-        // not to blame for that disconnect.
-        var hasReadFindings = Findings.IsEnabled;
-        if (_services.Loop.Lint is not null && !hasReadFindings && !Fault.IsCompleted)
-        {
-            Findings = (await _services.Loop.TakeViewAsync().ConfigureAwait(false)).Lint;
-        }
 
         // The masters leave ZooKeeper before streams end, so frameworks do not find them again.
         if (_zooKeeper is not null)

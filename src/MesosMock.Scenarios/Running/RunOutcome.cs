@@ -15,6 +15,9 @@ internal sealed record RunOutcome(int ExitCode, string Reason)
     public static RunOutcome NoFramework { get; } =
         new(ExitCodes.NotReachable, $"{NothingTested}: no framework has subscribed");
 
+    public static RunOutcome InternalError { get; } =
+        new(ExitCodes.Internal, "the mock had an internal error");
+
     public bool IsSuccess => ExitCode == ExitCodes.Good;
 
     /// <summary>Such as <c>exit code 1: 2 checks failed</c>.</summary>

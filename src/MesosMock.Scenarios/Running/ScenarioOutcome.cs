@@ -12,7 +12,7 @@ internal static class ScenarioOutcome
     {
         if (results.Any(result => result.IsInternalError))
         {
-            return new(ExitCodes.Internal, "the mock had an internal error");
+            return RunOutcome.InternalError;
         }
 
         var failures = results

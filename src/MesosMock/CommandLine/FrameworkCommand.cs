@@ -81,19 +81,21 @@ internal static class FrameworkCommand
         {
             return await run(line, stop.Token);
         }
-        catch (Exception error) when (FindEarlyEnd(error, stop.Token) is { } outcome)
+        catch (Exception error) when (error is IOException
+            || (error is OperationCanceledException && stop.IsCancellationRequested))
         {
-            return End(context, outcome);
+            return End(context, OutcomeOf(error));
         }
     }
 
     /// <summary>The outcome of a run that an exception has ended.</summary>
-    /// <returns>Null if the exception is an internal error.</returns>
-    public static RunOutcome? FindEarlyEnd(Exception error, CancellationToken stop) => error switch
+    public static RunOutcome OutcomeOf(Exception error) => error switch
     {
-        OperationCanceledException when stop.IsCancellationRequested => RunOutcome.Interrupted,
+        OperationCanceledException => RunOutcome.Interrupted,
         IOException => new(ExitCodes.Usage, error.Message),
-        _ => null,
+        _ when error.GetBaseException() is OutOfMemoryException =>
+            new(ExitCodes.Usage, OutOfMemoryExit.Message),
+        _ => RunOutcome.InternalError,
     };
 
     /// <summary>Prints the last line.</summary>

@@ -198,27 +198,32 @@ internal sealed class GradeCommand(CommandContext context, string[]? framework)
         var launcher = _options.CreateLauncher(line, plan, run, context.Error);
         launcher.OnStartTrouble = OnStartTrouble;
         plan = plan with { HasStatePerMock = launcher.HasStatePerMock };
+        var soFar = new GradeResult(plan, FrameworkFacts.Unknown, Checks: []);
         var grader = new Grader(plan, launcher.StartAsync, progress, cancellationToken)
         {
-            OnFinding = soFar => WriteInterim(soFar, RunOutcome.Interrupted),
+            OnFinding = WriteInterim,
         };
 
         // A run that is killed must not leave the passing reports of an earlier one.
-        var nothing = new GradeResult(plan, FrameworkFacts.Unknown, Checks: []);
-        WriteInterim(nothing, RunOutcome.Interrupted);
+        WriteInterim(soFar);
         try
         {
             return Complete(await grader.RunAsync());
         }
         catch (Exception error)
-            when (FrameworkCommand.FindEarlyEnd(error, cancellationToken) is { } outcome)
         {
-            WriteInterim(nothing, outcome);
+            // The callers print the last line for each kind of error.
+            _reports.Write(line, FrameworkCommand.OutcomeOf(error), ReportsSoFar, context.Error);
             throw;
         }
 
-        void WriteInterim(GradeResult soFar, RunOutcome outcome) =>
-            _reports.WriteInterim(line, new GradeReports(Complete(soFar)) { Outcome = outcome });
+        void WriteInterim(GradeResult results)
+        {
+            soFar = results;
+            _reports.WriteInterim(line, ReportsSoFar(RunOutcome.Interrupted));
+        }
+
+        GradeReports ReportsSoFar(RunOutcome shown) => new(Complete(soFar)) { Outcome = shown };
 
         void OnStartTrouble(StartTrouble trouble, string logFile)
         {

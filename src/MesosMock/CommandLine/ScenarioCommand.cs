@@ -128,7 +128,6 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             WorkAdvice = RunPlan.WorkAdviceForFile,
         };
         var results = new List<ScenarioResult>();
-        RunOutcome? earlyEnd = null;
         try
         {
             foreach (var scenario in scenarios)
@@ -144,14 +143,19 @@ internal sealed class ScenarioCommand(CommandContext context, string[]? framewor
             }
         }
         catch (Exception error)
-            when (FrameworkCommand.FindEarlyEnd(error, cancellationToken) is { } end)
         {
-            earlyEnd = end;
+            // The callers print the last line for each kind of error.
+            Conclude(FrameworkCommand.OutcomeOf(error));
+            throw;
         }
 
-        Print(context.Output, TextReport.Total(results, scenarios.Count));
-        var outcome = earlyEnd ?? ScenarioOutcome.Of(results, failOn);
-        return _reports.Write(line, outcome, ReportsOf, context.Error);
+        return Conclude(ScenarioOutcome.Of(results, failOn));
+
+        RunOutcome Conclude(RunOutcome outcome)
+        {
+            Print(context.Output, TextReport.Total(results, scenarios.Count));
+            return _reports.Write(line, outcome, ReportsOf, context.Error);
+        }
 
         ScenarioReports ReportsOf(RunOutcome shown) =>
             new(results, scenario => RerunCommandOf(line, scenario))

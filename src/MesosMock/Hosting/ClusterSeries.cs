@@ -27,9 +27,10 @@ internal sealed class ClusterSeries(
 
     public HostedCluster Current { get; private set; } = first;
 
-    /// <summary>The findings that decide the exit code; only read them after the last command. A
-    /// replay takes the place of its cluster's findings, since it tests newer code.</summary>
-    public LintView Findings => RunResults.Join(_findingsBeforeResets, Current.Server.Findings);
+    /// <summary>The findings that decide the exit code, from before the mock has ended the
+    /// framework. A replay takes the place of its cluster's findings, since it tests newer code.
+    /// </summary>
+    public LintView Findings => RunResults.Join(_findingsBeforeResets, keeper.Results.NewestLint);
 
     public RunExit Exit { get; } = new(settings, hasConsole: console is not null);
 
@@ -118,8 +119,7 @@ internal sealed class ClusterSeries(
         _earlierSummary = RunSummary.Add(_earlierSummary, summary);
         if (replay is null)
         {
-            _findingsBeforeResets =
-                RunResults.Join(_findingsBeforeResets, old.Server.Findings).Findings;
+            _findingsBeforeResets = Findings.Findings;
         }
 
         await BeginAsync(replay, manual);

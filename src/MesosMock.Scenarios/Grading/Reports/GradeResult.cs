@@ -122,7 +122,8 @@ internal sealed record GradeResult(
             if (late.FirstOrDefault(one => one is { Severity: Severity.Error, IsIgnored: false })
                 is { } error)
             {
-                return RunOutcome.Failed($"the linter found the error {error.Rule} after a check");
+                return RunOutcome.Failed($"the linter found the error {error.Rule} after a check; "
+                    + "only [lint] ignore excuses that");
             }
 
             if (WhyUntested is { } why)

@@ -72,7 +72,7 @@ internal sealed class RunExit(Settings settings, bool hasConsole)
 
         if (results.Unjudged is { } problem)
         {
-            return RunOutcome.Unclear($"the cluster ended before a verdict on this: {problem}");
+            return RunOutcome.Unclear($"the run was stopped or reset before a verdict: {problem}");
         }
 
         var lacksWork = summary.TasksLaunched == 0

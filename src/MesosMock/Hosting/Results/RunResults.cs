@@ -133,7 +133,10 @@ internal sealed class RunResults
     public IReadOnlyDictionary<int, JobsView> Jobs => _jobs;
 
     /// <summary>The findings of all clusters, the worst first.</summary>
-    public LintView Lint => Join(_earlierFindings, _cluster?.Lint ?? LintView.Off);
+    public LintView Lint => Join(_earlierFindings, NewestLint);
+
+    /// <summary>The findings of the newest cluster.</summary>
+    public LintView NewestLint => _cluster?.Lint ?? LintView.Off;
 
     /// <summary>The worst findings of earlier clusters and of a later one, the worst first.
     /// </summary>
