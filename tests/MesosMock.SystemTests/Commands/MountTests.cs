@@ -91,8 +91,13 @@ public sealed class MountTests : IDisposable
             + $"cd data && mkdir all && mount --rbind {_photos} all && pwd -P";
         var volume = await RunAsync(scheduler, $"""{Shell(line)},"resources":[{Cpus},{Volume}]""");
 
-        await scheduler.AcceptAsync(
-            () => $$$"""{"type":"DESTROY","destroy":{"volumes":[{{{Volume}}}]}}""");
+        // An offer that was made while the task ran lacks the volume, and is declined.
+        const string Destroy = $$$"""{"type":"DESTROY","destroy":{"volumes":[{{{Volume}}}]}}""";
+        do
+        {
+            await scheduler.AcceptAsync(() => HasVolume() ? Destroy : "");
+        }
+        while (!HasVolume());
 
         await WaitUntilDeletedAsync(volume);
         var question = $"""{Shell($"mountpoint -q {disk}; echo $?")},"resources":[{Cpus}]""";
@@ -103,6 +108,8 @@ public sealed class MountTests : IDisposable
         var sandboxes = Assert.Single(Directory.GetDirectories(_temporary, "mesosmock-tasks-*"));
         await mock.StopAsync("TERM");
         await WaitUntilDeletedAsync(sandboxes);
+
+        bool HasVolume() => scheduler.Offer.GetRawText().Contains("persistence");
     }
 
     [FactWith("unshare", "mount")]
