@@ -29,7 +29,7 @@ public sealed class FullDiskTests : IDisposable
 
         Assert.Equal(1, code);
         Assert.All(texts, text => Assert.Equal(2, log.Split(text).Length - 1));
-        Assert.EndsWith("; a file is incomplete\n", log);
+        Assert.EndsWith("\nexit code 1: a file is incomplete\n", log);
     }
 
     [LinuxFact(Linux.Files)]

@@ -33,7 +33,8 @@ public sealed class LintTests
             listed);
         Assert.Equal("no findings\n", others);
         Assert.Matches("EROR lint CALL-STREAM-ID: REVIVE", log);
-        Assert.Matches("\nerror CALL-STREAM-ID: .*\nran .*; lint: 1 error\n$", log);
+        Assert.Matches(
+            "\nerror CALL-STREAM-ID: .*\nran .*; lint: 1 error\nexit code 1: .*\n$", log);
         Assert.DoesNotContain('\u001b', listed + log);
     }
 
@@ -51,7 +52,7 @@ public sealed class LintTests
 
         Assert.Equal((0, 0), (code, exitCode));
         Assert.Contains("CALL-STREAM-ID (ignored)", listed);
-        Assert.EndsWith("; lint: 1 ignored\n", log);
+        Assert.Contains("; lint: 1 ignored\nexit code 0: ", log);
     }
 
     [LinuxFact(Linux.Processes)]

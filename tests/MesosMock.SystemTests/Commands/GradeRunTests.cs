@@ -87,7 +87,7 @@ public sealed class GradeRunTests : IDisposable
         var (exitCode, _, errors) = await RunAsync("--reset", "echo no table; exit 3", "--", "sh");
 
         Assert.Equal(2, exitCode);
-        Assert.Equal("the command of --reset exited with code 3: no table\n", errors);
+        Assert.Equal("exit code 2: the command of --reset exited with code 3: no table\n", errors);
     }
 
     [FactWith("sh")]

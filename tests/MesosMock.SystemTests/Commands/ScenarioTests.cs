@@ -120,7 +120,7 @@ public sealed class ScenarioTests : IDisposable
             ["run", "a.toml", "b.toml", "--work", "echo {port} > worked", .. Python]);
 
         Assert.True(exitCode == 4, output);
-        Assert.EndsWith("2 scenarios: 1 broken, 1 n/a\n", output);
+        Assert.Contains("2 scenarios: 1 broken, 1 n/a\nexit code 4: ", output);
         Assert.Matches("^[0-9]+\n$", Read("worked"));
     }
 
@@ -165,7 +165,7 @@ public sealed class ScenarioTests : IDisposable
 
         var (_, output, _) = await Programs.RunAsync(start);
 
-        Assert.Matches(@"(?s)\A::stop-commands::(\w+)\n.*\n::\1::\n\z", output);
+        Assert.Matches(@"(?s)\A::stop-commands::(\w+)\n.*\n::\1::\nexit code 0[^\n]*\n\z", output);
         Assert.Contains("tests=\"1\" failures=\"0\" errors=\"0\"", Read("a.xml"));
     }
 

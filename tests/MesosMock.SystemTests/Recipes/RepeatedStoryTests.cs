@@ -47,6 +47,7 @@ public sealed class RepeatedRatioTests : RepeatedStoryTests
             $"None, None, now() + (slot.pause if slot.launches < 2 or {Mended} else 1e9)")
         {
             Stated = Times + "[emulation.task_state]\nratio_task_failed = 1\n"
+                + "every_task_failed = 'never'\n"
                 + "[[task_rule]]\nmatch = 'task(web-1*)'\nrun_for = '4s'",
         }.AssertAsync(
             $"{Commands}\nstory 'recovered.*after 2 tries'; replay 1; touch mended; replay 2",

@@ -25,7 +25,7 @@ public sealed class RunReportTests
             ctl scheduler replay || exit 2
             await 'replay, fail' log
             kill $mock; wait $mock; code=$?; trap - EXIT
-            tail -n 5 log; exit $code
+            tail -n 6 log; exit $code
             """,
             exitCode: 1,
             @"2 verdicts: 2 fail fail #\d+ fail task web-1.1: .* fail replay of "
