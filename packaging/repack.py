@@ -1,7 +1,8 @@
 """repack.py FOLDER: makes the wheels and the npm packages, on any system.
 
 One of each has no program, and one of each is made from each native archive in the folder.
-Nothing is compiled, so the standard library is enough. The same archive gives the same bytes.
+Nothing is compiled, so the standard library is enough, and neither hatchling nor npm has to be
+downloaded. The same archive gives the same bytes.
 """
 
 import argparse

@@ -6,6 +6,13 @@ internal static class Checkout
 {
     public static string Root { get; } = FindRoot();
 
+    /// <summary>The pages of the projects and folders in <c>src</c>, by their paths from
+    /// <see cref="Root"/> with forward slashes.</summary>
+    public static IEnumerable<string> SourcePages => Directory
+        .EnumerateFiles(Path.Combine(Root, "src"), "README.md", SearchOption.AllDirectories)
+        .Select(path => Path.GetRelativePath(Root, path).Replace('\\', '/'))
+        .Where(path => path.Split('/')[2] is not ("bin" or "obj"));
+
     private static string FindRoot()
     {
         var folder = new DirectoryInfo(AppContext.BaseDirectory);

@@ -60,7 +60,7 @@ public sealed partial class PageTests
     /// <summary>A page's file name is its topic in <c>mesosmock help</c>.</summary>
     [Fact]
     public void No_two_pages_of_the_manual_have_the_same_file_name() => Assert.Distinct(
-        Pages.All.Where(page => page != "docs/README.md").Select(Path.GetFileName));
+        Pages.All.Except([.. Checkout.SourcePages, "docs/README.md"]).Select(Path.GetFileName));
 
     /// <summary>Tests run only the manual's code blocks, so the README's copies must be identical
     /// to them.</summary>

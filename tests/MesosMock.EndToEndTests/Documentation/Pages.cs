@@ -12,6 +12,7 @@ internal static class Pages
                 .Concat(Directory.EnumerateFiles(
                     Path.Combine(Checkout.Root, "docs"), "*.md", SearchOption.AllDirectories))
                 .Select(path => Path.GetRelativePath(Checkout.Root, path).Replace('\\', '/'))
+                .Concat(Checkout.SourcePages)
                 .Order(StringComparer.Ordinal),
         ];
 

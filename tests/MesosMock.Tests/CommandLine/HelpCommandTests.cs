@@ -41,6 +41,8 @@ public sealed partial class HelpCommandTests
         Assert.Contains("architecture", pages);
         Assert.All(pages, topic => Assert.Null(Topics.Read(topic)));
         Assert.DoesNotContain("contributors", list.Output);
+        Assert.Equal(
+            File.ReadAllText(Path.Combine(Checkout.Root, "README.md")), Topics.Read("readme"));
     }
 
     [Fact]

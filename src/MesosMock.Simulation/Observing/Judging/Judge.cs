@@ -6,8 +6,8 @@ namespace MesosMock.Simulation.Judging;
 /// Says why one framework is not steady, and whether it is to blame. Each poll surveys the tasks,
 /// looks for a problem and then for a doubt, and writes both into a <see cref="HealthHistory"/>,
 /// from which <see cref="Recovery"/> makes the verdict. A judge sets no timer and writes no entry.
-/// docs/contributing/ARCHITECTURE.md defines its words, and docs/reference/VERDICTS.md has its
-/// rules.</summary>
+/// This folder's README.md defines its words, and docs/reference/VERDICTS.md has its rules.
+/// </summary>
 internal sealed class Judge
 {
     private readonly Simulator _simulator;
