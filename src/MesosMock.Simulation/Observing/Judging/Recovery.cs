@@ -153,7 +153,9 @@ internal sealed class Recovery
         _unverified.AddRange(poll.Unverified.Except(_unverified).Take(room).ToList());
         _times.RestartLimit();
 
-        var soFar = JudgeSoFar(poll, isFailureOver: awaited is null);
+        // An outage also goes on if its end is too far away to be awaited.
+        var isFailureOver = awaited is null && poll.Failures.Planned is not { IsReturn: true };
+        var soFar = JudgeSoFar(poll, isFailureOver);
         var pending = FindPending(poll, awaited);
         var judgement = pending is null ? Complete(soFar, poll) : new(Verdict.Open, pending);
         return new(judgement, IsFinal: pending is null)
