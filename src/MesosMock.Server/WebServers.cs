@@ -14,7 +14,7 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     private const int StopPausesMax = 10;
     private static readonly TimeSpan StopPause = TimeSpan.FromMilliseconds(50);
 
-    // A reset waits as many of these for a client that has connected, and sent nothing yet.
+    // So is the time that a reset waits for a client's first request.
     private static readonly TimeSpan RequestPause = TimeSpan.FromMilliseconds(4);
 
     private readonly List<KestrelServer> _servers = [];
@@ -61,7 +61,8 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
             await listener.PassOnAsync(kept).ConfigureAwait(false);
         }
 
-        for (var pauses = 0; pauses < StopPausesMax && listeners.Exists(AwaitsRequest); pauses++)
+        var pausesMax = services.Options.FirstRequestWait / RequestPause;
+        for (var pauses = 0; pauses < pausesMax && listeners.Exists(AwaitsRequest); pauses++)
         {
             await Task.Delay(RequestPause).ConfigureAwait(false);
         }

@@ -147,6 +147,10 @@ internal sealed record MasterServerOptions
     /// <summary>Null unless the server takes over the ports of one that has just stopped.</summary>
     internal Predecessor? Predecessor { get; init; }
 
+    /// <summary>How long a reset waits for a client that has connected, and sent nothing yet. Then
+    /// it closes the connection like an idle one. A browser keeps such connections open.</summary>
+    internal TimeSpan FirstRequestWait { get; init; } = TimeSpan.FromMilliseconds(40);
+
     /// <summary>How the mock's defaults differ from Mesos, for a test that connects.</summary>
     internal IReadOnlyList<string> Differences { get; init; } = [];
 

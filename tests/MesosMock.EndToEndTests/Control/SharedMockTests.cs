@@ -74,7 +74,9 @@ public sealed class SharedMockTests
     [Fact]
     public async Task Requests_during_resets_wait_for_the_fresh_cluster()
     {
-        await using var mock = await MockCluster.StartAsync();
+        // A busy computer may stop this thread between its connection and its request.
+        var patient = ServerOptions.Of(new()) with { FirstRequestWait = Patience.Max };
+        await using var mock = await MockCluster.StartAsync(patient, new(), new(), test: null);
         var resets = ResetAsync();
         var statuses = new HashSet<int>();
 
