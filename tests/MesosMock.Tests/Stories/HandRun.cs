@@ -28,7 +28,9 @@ internal sealed class HandRun
 
     public KeptJournal Journal => Runner.Journal;
 
-    public IReadOnlyList<ActionStory> Stories => Cluster.View.Stories;
+    /// <summary>Laws read the stories each second, so these come without a whole snapshot.
+    /// </summary>
+    public IReadOnlyList<ActionStory> Stories => Cluster.Simulator.Observers.Stories.Views;
 
     public SimulatedRunner Runner { get; }
 
