@@ -13,9 +13,13 @@ internal static class Tier
     /// is a system test. In a class of a slower tier, this trait marks the quick cases.</summary>
     public const string Fast = "fast";
 
-    /// <summary>The tier that runs every bug and design of the test framework against every check
-    /// of <c>grade</c>, and the other cases of sampled theories.</summary>
+    /// <summary>The tier for the slow cases of MesosMock.Tests, most of which test verdicts.
+    /// </summary>
     public const string Verdicts = "verdicts";
+
+    /// <summary>The tier for all seeds and combinations of the laws, of which
+    /// <see cref="Verdicts"/> plays a sample. It runs only if it is named.</summary>
+    public const string Sweeps = "sweeps";
 
     /// <summary>The tier for tests of a real framework process in real time that need only the
     /// SDK.</summary>

@@ -31,7 +31,7 @@ public sealed class BoardLawTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Seeds))]
     public void Each_agent_appears_once_no_trouble_is_hidden_and_no_failure_moves_an_agent(
         int block)
@@ -88,7 +88,7 @@ public sealed class BoardLawTests
         Assert.InRange(troubles, 2, int.MaxValue);
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 3)]
     [MemberData(nameof(Seeds))]
     public void Enter_leads_from_any_cell_to_a_size_with_tasks_and_Escape_leads_back(int block)
     {

@@ -66,7 +66,7 @@ public sealed class CheckTests
 
     public static TheoryData<Bug> Bugs => [.. OfServices.Keys];
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 6)]
     [MemberData(nameof(Bugs))]
     public async Task A_framework_bug_fails_the_expected_grading_checks_and_no_others(Bug bug)
     {

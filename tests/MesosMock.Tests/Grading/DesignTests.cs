@@ -50,7 +50,7 @@ public sealed class DesignTests
         Assert.Equal("", NotPassed(grade));
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Names))]
     public async Task No_grading_check_fails_or_is_unclear_for_a_correct_framework_design(
         string name)
@@ -67,7 +67,7 @@ public sealed class DesignTests
                 + $"{NotPassed(grade).Replace(", ", "\n")}\n");
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData("gang")]
     [InlineData("daemon")]
     [InlineData("patient")]

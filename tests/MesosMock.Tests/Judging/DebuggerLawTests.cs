@@ -46,8 +46,7 @@ public sealed class DebuggerLawTests
 
     private static IEnumerable<int> Moments => Enumerable.Range(-1, CallsMax + 2);
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 3)]
     [MemberData(nameof(Cases))]
     public void A_correct_framework_passes_wherever_it_stops(string framework, string failure)
     {

@@ -16,8 +16,7 @@ public sealed class HealthLawTests
 
     public static TheoryData<Bug> Bugs => [.. Enum.GetValues<Bug>()];
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 5)]
     [MemberData(nameof(Designs))]
     public void The_line_of_each_design_agrees_with_its_judges(string design)
     {
@@ -29,7 +28,7 @@ public sealed class HealthLawTests
         Assert.Contains(seen, one => one.HasOpenProblem);
     }
 
-    [SampledTheory(1, WithBug = nameof(Bug.IgnoresLost))]
+    [SampledTheory(1, WithBug = nameof(Bug.IgnoresLost), VerdictCases = 12)]
     [MemberData(nameof(Bugs))]
     public void The_line_of_each_bug_agrees_with_its_judges(Bug bug)
     {

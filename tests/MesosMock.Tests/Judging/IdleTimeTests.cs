@@ -70,8 +70,7 @@ public sealed class IdleTimeTests
         Assert.InRange((run.Runner.Now - start).TotalSeconds, 9, 12);
     }
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(Partition)]
     [InlineData(LateDetection)]
     [InlineData(Window)]

@@ -42,9 +42,8 @@ public sealed class RandomActionTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Runs)];
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 4)]
     [MemberData(nameof(Seeds))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void Under_random_failures_only_a_broken_framework_gets_a_failing_verdict(int seed)
     {
         var correct = Play(Bug.None, seed);
@@ -55,20 +54,19 @@ public sealed class RandomActionTests
         Assert.Contains(broken, HasFailed);
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 14)]
     [InlineData(Bug.IgnoresLost, nameof(Damage.Lost), 9)]
     [InlineData(Bug.KeepsReplacedTasks, nameof(Damage.Twice), 6)]
     [InlineData(Bug.RelaunchesWhenSubscribed, nameof(Damage.Twice), 19)]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public void The_verdict_on_a_buggy_framework_says_if_it_lost_or_duplicated_tasks(
         Bug bug, string damage, int runsMin)
     {
         // Only some seeds must show the damage: not every seed draws an action that triggers the
         // bug, and a later action may undo its harm.
-        var runs = Enumerable.Range(1, Runs).Count(seed => Play(bug, seed).Any(HasDamage));
+        var runs = Enumerable.Range(1, Runs).Where(seed => Play(bug, seed).Any(HasDamage));
 
-        Assert.InRange(runs, runsMin, Runs);
+        Assert.Equal(runsMin, runs.Take(runsMin).Count());
 
         bool HasDamage(ActionStory story) =>
             $"{HarmOf(story)?.Damage}" == damage;

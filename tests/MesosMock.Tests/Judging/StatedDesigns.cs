@@ -86,8 +86,7 @@ public sealed partial class AgreementTests
 
     public static TheoryData<string> DesignNames => [.. Designs.Keys];
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 12)]
     [MemberData(nameof(DesignRows))]
     public async Task With_health_criteria_or_a_probe_every_recovery_verdict_is_correct(
         string name, Bug bug, string failure, int lasts)
@@ -99,8 +98,7 @@ public sealed partial class AgreementTests
         Assert.True(judgements.All(one => IsTrue(one, bug)), $"{Tell(judgements)}\n{export}");
     }
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 12)]
     [MemberData(nameof(DesignRows))]
     public async Task Without_health_criteria_or_a_probe_no_wrong_verdict_is_marked_as_certain(
         string name, Bug bug, string failure, int lasts)
@@ -114,9 +112,8 @@ public sealed partial class AgreementTests
             $"{Tell(judgements)}\n{export}");
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [MemberData(nameof(DesignNames))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task With_health_criteria_a_correct_framework_has_no_failed_or_unclear_check(
         string name)
     {

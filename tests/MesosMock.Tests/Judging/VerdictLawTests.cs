@@ -16,9 +16,8 @@ public sealed class VerdictLawTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 40)];
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 7)]
     [MemberData(nameof(Seeds))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task With_equal_limits_all_ways_of_judging_agree_on_a_random_failure(int seed)
     {
         var row = RandomRow(new Random(seed));
@@ -29,9 +28,8 @@ public sealed class VerdictLawTests
         Assert.True(verdicts.Count() == 1, $"{row.Bug}, {row.Failure}: {Tell(judgements)}");
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 7)]
     [MemberData(nameof(Seeds))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_stall_of_the_mock_or_the_framework_turns_no_verdict_into_its_opposite(
         int seed)
     {
@@ -62,9 +60,8 @@ public sealed class VerdictLawTests
         return AssertStallKeepsVerdictAsync(row, new(isOfMock, after, lasts));
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 9)]
     [MemberData(nameof(Seeds))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task An_added_assertion_never_improves_the_verdict_of_a_scenario(int seed)
     {
         var random = new Random(seed);

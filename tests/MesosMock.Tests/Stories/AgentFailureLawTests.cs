@@ -54,17 +54,12 @@ public sealed class AgentFailureLawTests
 
     public static TheoryData<string> Failures => [.. OfSeveralAgents, .. OfOneAgent];
 
-    [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task The_export_of_two_killed_agents_is_red_only_with_the_bug() =>
-        (await LawOf(OfSeveralAgents[0]).PlayAsync(seeds: 4)).AssertLaw(rightMin: 1);
-
-    [Theory]
+    [SampledTheory(0, VerdictCases = 5)]
     [MemberData(nameof(Failures))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task The_export_of_any_failure_of_agents_is_red_only_with_the_bug(
         string failure) =>
-        (await LawOf(failure).PlayAsync(seeds: 4)).AssertLaw(rightMin: 0.75);
+        (await LawOf(failure).PlayAsync(seeds: 4))
+            .AssertLaw(rightMin: failure == OfSeveralAgents[0] ? 1 : 0.75);
 
     [Fact]
     public void The_law_has_each_action_and_fault_that_fails_agents()

@@ -21,24 +21,16 @@ public sealed class AnyNamingTests
         AgentRatioInFile,
     }
 
-    public static TheoryData<Failure> Failures => [.. Enum.GetValues<Failure>()];
+    public static IEnumerable<object[]> Cases =>
+        from failure in Enum.GetValues<Failure>()
+        from seed in Enumerable.Range(1, Forms)
+        select new object[] { failure, seed };
 
-    [Theory]
-    [MemberData(nameof(Failures))]
-    public async Task An_export_fails_with_the_bug_and_passes_without_it_for_any_names_and_ids(
-        Failure failure)
-    {
-        foreach (var seed in Enumerable.Range(1, Forms))
-        {
-            await AssertFoundAgainAsync(failure, seed);
-        }
-    }
-
-    [SampledTheory(1)]
-    [MemberData(nameof(Failures))]
+    [SampledTheory(1, VerdictCases = 29)]
+    [MemberData(nameof(Cases))]
     [Trait(Tier.Name, Tier.Fast)]
-    public Task An_export_fails_with_the_bug_and_passes_without_it_for_one_form(Failure failure) =>
-        AssertFoundAgainAsync(failure, seed: Forms + 1 + (int)failure);
+    public Task An_export_fails_with_the_bug_and_passes_without_it_for_any_names_and_ids(
+        Failure failure, int seed) => AssertFoundAgainAsync(failure, seed);
 
     [Fact]
     public void A_seed_fails_the_same_launches_in_each_run_if_ids_are_random()

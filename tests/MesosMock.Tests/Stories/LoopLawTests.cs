@@ -6,27 +6,28 @@ namespace MesosMock.Tests.Stories;
 [LongTests]
 public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
 {
-    [Fact]
-    public Task The_laws_of_the_loop_hold_for_a_few_frameworks() => AssertLawsAsync(1, 2);
+    [SampledTheory(1, VerdictCases = 1)]
+    [InlineData(1, 2)]
+    [InlineData(3, 30)]
+    [InlineData(33, 298)]
+    public async Task The_laws_of_the_loop_hold(int first, int count)
+    {
+        var tally = await PlayAsync(first, count);
 
-    [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
-    public Task The_laws_of_the_loop_hold_for_many_frameworks() => AssertLawsAsync(3, 328);
+        output.WriteLine($"{tally}");
+        tally.AssertLaw(rightMin: 0.95);
+        Assert.InRange(tally.Count, count / 2, 4 * count);
+    }
 
-    [Fact]
-    public Task A_weak_story_stays_weak_until_it_is_mended_for_a_few_frameworks() =>
-        AssertWeakLawAsync(2);
-
-    [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
-    public Task A_weak_story_stays_weak_until_it_is_mended_for_many_frameworks() =>
-        AssertWeakLawAsync(40);
-
-    private static async Task AssertWeakLawAsync(int count)
+    [SampledTheory(1, VerdictCases = 1)]
+    [InlineData(0, 2)]
+    [InlineData(2, 6)]
+    [InlineData(8, 32)]
+    public async Task A_weak_story_stays_weak_until_it_is_mended(int skipped, int count)
     {
         List<string> broken = [];
-        var loops = Enumerable.Range(1, 100 * count).Select(seed => new DrawnLoop(seed));
-        foreach (var loop in loops.Where(loop => loop.IsCalmService).Take(count))
+        var loops = Enumerable.Range(1, 100 * (skipped + count)).Select(seed => new DrawnLoop(seed));
+        foreach (var loop in loops.Where(loop => loop.IsCalmService).Skip(skipped).Take(count))
         {
             var run = loop.BreakSlowService();
             var text = run.ExportFailed();
@@ -46,15 +47,6 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
         }
 
         Assert.True(broken is [], string.Join('\n', broken));
-    }
-
-    private async Task AssertLawsAsync(int first, int count)
-    {
-        var tally = await PlayAsync(first, count);
-
-        output.WriteLine($"{tally}");
-        tally.AssertLaw(rightMin: 0.95);
-        Assert.InRange(tally.Count, count / 2, 4 * count);
     }
 
     internal static async Task<LawTally> PlayAsync(int first, int count)

@@ -25,7 +25,7 @@ public sealed class PlacementLawTests
     public Task An_export_of_a_killed_agent_is_red_only_with_the_bug_in_a_few_runs(Flaw flaw) =>
         AssertLawAsync(flaw, agents: 2, runs: 4);
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [MemberData(nameof(Flaws))]
     public Task An_export_of_a_killed_agent_is_red_only_with_the_bug_in_twenty_runs(Flaw flaw) =>
         AssertLawAsync(flaw, agents: 3, runs: 20);

@@ -35,7 +35,7 @@ public sealed class RestartLawTests
 
     public static TheoryData<Design> Designs => [.. Enum.GetValues<Design>()];
 
-    [SampledTheory(1)]
+    [SampledTheory(1, VerdictCases = 8)]
     [MemberData(nameof(Cases))]
     [Trait(Tier.Name, Tier.Fast)]
     public async Task A_bug_that_needs_the_restart_fails_story_export_and_replay(
@@ -57,7 +57,7 @@ public sealed class RestartLawTests
         }
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 8)]
     [MemberData(nameof(Cases))]
     public async Task A_correct_framework_passes_however_slow_its_user_is(
         Design design, When moment)

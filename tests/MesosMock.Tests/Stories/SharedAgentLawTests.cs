@@ -10,13 +10,11 @@ namespace MesosMock.Tests.Stories;
 [Trait(Tier.Name, Tier.Verdicts)]
 public sealed class SharedAgentLawTests
 {
-    [Fact]
-    public async Task An_export_is_red_only_with_the_bug_for_a_few_frameworks() =>
-        (await PlayAsync(first: 1, count: 6)).AssertLaw(rightMin: 1);
-
-    [Fact]
-    public async Task An_export_is_red_only_with_the_bug_for_many_frameworks() =>
-        (await PlayAsync(first: 7, count: 90)).AssertLaw(rightMin: 0.95);
+    [SampledTheory(0, VerdictCases = 1)]
+    [InlineData(1, 6, 1)]
+    [InlineData(7, 90, 0.95)]
+    public async Task An_export_is_red_only_with_the_bug(int first, int count, double rightMin) =>
+        (await PlayAsync(first, count)).AssertLaw(rightMin);
 
     [Fact]
     public async Task An_export_cannot_pass_if_the_framework_lets_no_tasks_share_an_agent()

@@ -19,14 +19,14 @@ public sealed class StageLawTests
         Disconnect,
     ];
 
-    [Fact]
+    [SampledTheory(1, VerdictCases = 1)]
+    [InlineData(1, 6, 1)]
+    [InlineData(7, 20, 0.95)]
+    [InlineData(27, 80, 0.95)]
     [Trait(Tier.Name, Tier.Fast)]
-    public async Task An_export_strikes_in_the_stage_of_its_story_for_a_few_jobs() =>
-        (await PlayAsync(first: 1, count: 6)).AssertLaw(rightMin: 1);
-
-    [Fact]
-    public async Task An_export_strikes_in_the_stage_of_its_story_for_many_jobs() =>
-        (await PlayAsync(first: 7, count: 100)).AssertLaw(rightMin: 0.95);
+    public async Task An_export_strikes_in_the_stage_of_its_story(
+        int first, int count, double rightMin) =>
+        (await PlayAsync(first, count)).AssertLaw(rightMin);
 
     [Fact]
     public async Task An_export_waits_for_its_job_although_another_one_takes_its_place()

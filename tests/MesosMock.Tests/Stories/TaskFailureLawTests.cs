@@ -38,44 +38,34 @@ public sealed class TaskFailureLawTests
 
     public static TheoryData<string> Failures => [.. OfOneAgent, .. OfSeveralAgents];
 
-    [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
-    public Task The_export_of_two_lost_tasks_is_red_only_with_the_bug() =>
-        AssertLawAsync(LawOf(OfOneAgent[0]), seeds: 2);
-
-    [Theory]
+    [SampledTheory(0, VerdictCases = 4)]
     [MemberData(nameof(Failures))]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_export_of_any_failure_of_tasks_is_red_only_with_the_bug(string failure) =>
-        AssertLawAsync(LawOf(failure), seeds: 4, IsOneAction(failure) ? 0.75 : 0.5);
+        AssertLawAsync(LawOf(failure), IsOneAction(failure) ? 0.75 : 0.5);
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData("tasks kill task({A1},{A2})", false)]
     [InlineData("tasks force task(agent={A}) LOST", false)]
     [InlineData("tasks crash task({A1})", false)]
     [InlineData("tasks force task(state=RUNNING) LOST --mode 2", true)]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_export_of_unlike_services_is_red_only_with_the_bug(string line, bool isWide) =>
-        AssertLawAsync(
-            new(line) { HasUnlikeServices = true, HitsSeveralAgents = isWide }, seeds: 4);
+        AssertLawAsync(new(line) { HasUnlikeServices = true, HitsSeveralAgents = isWide });
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 2)]
     [InlineData("tasks force task({A1},{A2}) LOST")]
     [InlineData("agents kill agent({A}) --detect 1s")]
     [InlineData("fault add agent.gone-by-operator --at 2s")]
     [InlineData("ratio set agent_gone=0.3 agent_interval=3s; ratio reset")]
     [InlineData("[[cluster.fault]]\nfault = 'agent.gone-by-operator'\nat = '36s'; "
         + "offers withhold agent({Z})")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_export_of_all_actions_is_red_only_with_the_bug(string failure) =>
-        AssertLawAsync(new(failure) { ExportsAllActions = true }, seeds: 4);
+        AssertLawAsync(new(failure) { ExportsAllActions = true });
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData("ratio set task_lost=0.3 --for 30s")]
     [InlineData("tasks crash-loop task({A1},{A2}) --for 20s")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public Task The_export_of_single_failures_says_if_it_may_pass_with_the_bug(string failure) =>
-        AssertLawAsync(new(failure) { HitsSeveralAgents = true }, seeds: 4, rightMin: 0.5);
+        AssertLawAsync(new(failure) { HitsSeveralAgents = true }, rightMin: 0.5);
 
     [Fact]
     public void The_law_has_each_action_that_ends_tasks()
@@ -97,7 +87,6 @@ public sealed class TaskFailureLawTests
     /// results may only say what they have not verified.</summary>
     private static bool IsOneAction(string failure) => !failure.Contains(';');
 
-    private static async Task AssertLawAsync(
-        JointFailureLaw law, int seeds, double rightMin = 0.75) =>
-        (await law.PlayAsync(seeds)).AssertLaw(rightMin);
+    private static async Task AssertLawAsync(JointFailureLaw law, double rightMin = 0.75) =>
+        (await law.PlayAsync(seeds: 4)).AssertLaw(rightMin);
 }
