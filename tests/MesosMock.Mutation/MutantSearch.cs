@@ -77,7 +77,8 @@ internal sealed class MutantSearch(IEnumerable<Mutant> mutants, TextWriter outpu
             if (trial.Reached is [var only])
             {
                 _survivors.Remove(only);
-                output.WriteLine($"killed {only}\n  by {TestCases.NameOf(test)}");
+                output.WriteLine($"killed {only}");
+                output.WriteLine($"  in {TestCases.TierOf(test)}, by {test.DisplayName}");
             }
             else
             {

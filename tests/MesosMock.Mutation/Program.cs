@@ -22,9 +22,14 @@ var names = new Option<string[]>("--tests")
     Description = "Run the tests of any tier with this in their names, not the quick ones; "
         + "may be repeated",
 };
+var lastTier = new Option<string>("--up-to")
+{
+    Description = "Run the tiers up to this one, each with the survivors of those before it",
+    DefaultValueFactory = _ => Tier.Fast,
+}.AcceptOnlyFromAmong(TestCases.Tiers);
 var command = new RootCommand("Switches conditions off, and lists those that no test needs.")
 {
-    places, seed, sample, names,
+    places, seed, sample, names, lastTier,
 };
 command.SetAction(Run);
 return command.Parse(args).Invoke();
@@ -53,7 +58,8 @@ int Run(ParseResult line)
         return Refuse("the build has failed");
     }
 
-    var tests = TestCases.Find(assembly, line.GetValue(names) ?? []);
+    var tests = TestCases.Find(
+        assembly, line.GetValue(names) ?? [], line.GetRequiredValue(lastTier));
     if (tests is [])
     {
         return Refuse("no test of MesosMock.Tests has such a name");

@@ -7,7 +7,6 @@ namespace MesosMock.Mutation;
 /// <summary>One run of one test case, with some conditions switched off.</summary>
 internal sealed class Trial
 {
-    private static readonly TimeSpan TimeMax = TimeSpan.FromMinutes(1);
     private static volatile Trial? _current;
 
     private readonly Mutant[] _mutants;
@@ -34,6 +33,13 @@ internal sealed class Trial
     public Mutant[] Reached => Array.FindAll(_mutants, mutant => _isReached[mutant.Id]);
 
     private bool OnlyWatches { get; init; }
+
+    private TimeSpan TimeMax => TimeSpan.FromMinutes(TestCases.TierOf(Test) switch
+    {
+        Tier.Fast => 1,
+        Tier.Verdicts => 5,
+        _ => 30,
+    });
 
     public static Trial Run(IXunitTestCase test, params Mutant[] mutants) =>
         new Trial(test, mutants).Play();
