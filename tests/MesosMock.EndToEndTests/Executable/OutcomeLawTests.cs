@@ -5,8 +5,9 @@ using System.Xml.Linq;
 namespace MesosMock.EndToEndTests.Executable;
 
 /// <summary>However a test ends, its exit code, its last line and all its reports say the same. The
-/// oracle is what this class has done to the run.</summary>
-[Trait(Tier.Name, Tier.Races)]
+/// oracle is what this class has done to the run. It starts some seventy processes, which the
+/// native program does in a fraction of the time.</summary>
+[Trait(Tier.Name, Tier.Native)]
 [LongTests]
 public sealed class OutcomeLawTests
 {
