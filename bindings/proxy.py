@@ -25,13 +25,13 @@ words = [word for word in words if not word.startswith("--")]
 replacements = list(zip(words[::3], words[1::3], words[2::3]))
 
 
-def headers_of(route: str, headers: list[tuple[str, str]]) -> list[tuple[str, str]]:
+def headers_of(headers: list[tuple[str, str]]) -> list[tuple[str, str]]:
     if other is None:
         return headers
     if other == "foreign":
         return []
     rest = [pair for pair in headers if pair[0] != "MesosMock-Version"]
-    if other == "unnamed" or (other == "0.12.0" and route != "console"):
+    if other == "unnamed":
         return rest
     return [*rest, ("MesosMock-Version", other)]
 
@@ -65,8 +65,7 @@ class Handler(BaseHTTPRequestHandler):
         except ConnectionError:
             return 502, [], b"<h1>Bad Gateway"
         headers = [pair for pair in response.getheaders() if pair[0].startswith("MesosMock-")]
-        route = self.path.rpartition("/")[2]
-        return response.status, headers_of(route, headers), response.read()
+        return response.status, headers_of(headers), response.read()
 
     def answer(
         self, status: int, headers: list[tuple[str, str]], body: bytes, is_cut: bool = False

@@ -408,7 +408,9 @@ public sealed class ControlClient : IDisposable
         string route, CancellationToken cancellationToken)
     {
         await CheckVersionAsync(cancellationToken).ConfigureAwait(false);
-        return await GetHeadersAsync(route, Session, cancellationToken).ConfigureAwait(false);
+        var headers = HttpCompletionOption.ResponseHeadersRead;
+        return await RequestAsync(route, body: null, headers, Session, cancellationToken)
+            .ConfigureAwait(false);
     }
 
     private async Task CheckVersionAsync(CancellationToken cancellation)
@@ -427,14 +429,6 @@ public sealed class ControlClient : IDisposable
                 .ConfigureAwait(false);
         var answer = await ReadAsync(greeting, cancellation).ConfigureAwait(false);
         var version = MockVersion.Of(greeting);
-        if (version is null && answer.Status < (int)HttpStatusCode.InternalServerError)
-        {
-            // An older mock names its version only to a console.
-            using var snapshot = await GetHeadersAsync("console", session: null, cancellation)
-                .ConfigureAwait(false);
-            version = MockVersion.Of(snapshot);
-        }
-
         var place = MockAddress.WithoutUser(_root.AbsoluteUri);
         if (version is null && !greeting.Headers.Contains(TestSession.ClusterHeader))
         {
@@ -448,10 +442,6 @@ public sealed class ControlClient : IDisposable
         MockVersion.ThrowIfOlder(version, place);
         _needsVersionCheck = false;
     }
-
-    private Task<HttpResponseMessage> GetHeadersAsync(
-        string route, TestSession? session, CancellationToken cancellation) => RequestAsync(
-            route, body: null, HttpCompletionOption.ResponseHeadersRead, session, cancellation);
 
     /// <summary>If the URL ends with a path of the mock, the mock names the right one.</summary>
     private async Task<HttpResponseMessage> RequestAsync(

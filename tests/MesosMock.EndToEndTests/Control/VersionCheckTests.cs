@@ -16,11 +16,10 @@ public sealed class VersionCheckTests
 {
     private const string Action = "POST actions";
 
-    public static TheoryData<string?, string?, string> OlderMocks => new()
+    public static TheoryData<string?, string> OlderMocks => new()
     {
-        { "0.2.0", null, "0.2.0" },
-        { null, "0.12.0", "0.12.0" },
-        { null, null, "0.12.0 or older" },
+        { "0.2.0", "0.2.0" },
+        { null, "0.12.0 or older" },
     };
 
     [Theory]
@@ -55,25 +54,23 @@ public sealed class VersionCheckTests
 
     [Theory]
     [MemberData(nameof(OlderMocks))]
-    public async Task Ctl_refuses_an_older_mock_before_its_action(
-        string? version, string? forConsole, string named)
+    public async Task Ctl_refuses_an_older_mock_before_its_action(string? version, string named)
     {
-        await using var mock = await OtherServer.StartAsync(version, forConsole);
+        await using var mock = await OtherServer.StartAsync(version);
 
         var (code, output, errors) =
             await MockCommand.RunAsync("ctl", "--url", $"{mock.Url}", "--json", "heal");
 
         Assert.Equal((2, ""), (code, output));
         Assert.Equal($"mesosmock: {RefusalOf(mock, named)}", errors.TrimEnd());
-        Assert.DoesNotContain(Action, mock.Requests);
+        Assert.NotEqual(Action, Assert.Single(mock.Requests));
     }
 
     [Theory]
     [MemberData(nameof(OlderMocks))]
-    public async Task The_library_refuses_an_older_mock(
-        string? version, string? forConsole, string named)
+    public async Task The_library_refuses_an_older_mock(string? version, string named)
     {
-        await using var mock = await OtherServer.StartAsync(version, forConsole);
+        await using var mock = await OtherServer.StartAsync(version);
         using var control = new ControlClient(mock.Url);
 
         ControlException[] errors =
@@ -91,7 +88,7 @@ public sealed class VersionCheckTests
     [InlineData("99.0.0-rc1+1aa55d8")]
     public async Task A_newer_mock_is_asked_for_its_version_once(string version)
     {
-        await using var mock = await OtherServer.StartAsync(version, forConsole: null);
+        await using var mock = await OtherServer.StartAsync(version);
         using var control = new ControlClient(mock.Url);
 
         await control.ActAsync("heal");
@@ -105,7 +102,7 @@ public sealed class VersionCheckTests
     [InlineData(404, "is not an answer of mesosmock")]
     public async Task Another_server_is_not_called_an_older_mock(int status, string message)
     {
-        await using var other = await OtherServer.StartAsync(null, null, status, isMock: false);
+        await using var other = await OtherServer.StartAsync(null, status, isMock: false);
 
         var (code, _, errors) = await MockCommand.RunAsync("ctl", "--url", $"{other.Url}", "heal");
 
@@ -142,7 +139,7 @@ public sealed class VersionCheckTests
         public ConcurrentQueue<string> Requests { get; } = new();
 
         public static async Task<OtherServer> StartAsync(
-            string? version, string? forConsole, int status = 200, bool isMock = true)
+            string? version, int status = 200, bool isMock = true)
         {
             var builder = WebApplication.CreateEmptyBuilder(new());
             builder.WebHost.UseKestrelCore()
@@ -154,7 +151,7 @@ public sealed class VersionCheckTests
                 var route = $"{context.Request.Path}"["/mesosmock/v1/".Length..];
                 other.Requests.Enqueue($"{context.Request.Method} {route}");
                 var headers = context.Response.Headers;
-                headers[MockVersion.Header] = route == "console" ? forConsole : version;
+                headers[MockVersion.Header] = version;
                 headers[TestSession.ClusterHeader] = isMock ? "1" : null;
                 context.Response.StatusCode = status;
                 return context.Response.WriteAsync("{}");
