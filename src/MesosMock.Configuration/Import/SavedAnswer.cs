@@ -178,11 +178,6 @@ internal sealed class Utf8Stream(StreamReader text) : SequentialStream(FileAcces
         if (_unread.IsEmpty)
         {
             var chunk = _characters.AsSpan(0, text.ReadBlock(_characters));
-            if (text.CurrentEncoding is not UTF8Encoding && chunk.Contains(TextFile.Replacement))
-            {
-                throw new DecoderFallbackException("The text is broken UTF-16.");
-            }
-
             _unread = _bytes.AsMemory(0, _encoder.GetBytes(chunk, _bytes, flush: false));
         }
 

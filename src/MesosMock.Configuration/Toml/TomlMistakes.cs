@@ -205,13 +205,12 @@ internal static partial class TomlMistakes
             return escape;
         }
 
-        var character = offset < text.Length ? text[offset] : '\n';
-        if (character == '\u00A0')
+        if (DescribeInvisible(text.AsSpan(offset)) is { } invisible)
         {
-            return new(offset, "this is a non-breaking space; type a plain one");
+            return new(offset, invisible);
         }
 
-        if (TypographicQuotes.Contains(character))
+        if (offset < text.Length && TypographicQuotes.Contains(text[offset]))
         {
             return Typographic(text, offset);
         }
@@ -223,10 +222,18 @@ internal static partial class TomlMistakes
         return mistake ?? new TomlMistake(offset, $"{WordAt(text, offset)} is not expected here");
     }
 
+    private static string? DescribeInvisible(ReadOnlySpan<char> rest) => rest switch
+    {
+        ['\u00A0', ..] => "this is a non-breaking space; type a plain one",
+        ['\0', ..] => "this is a null character; save the file as UTF-8",
+        ['\r'] or ['\r', not '\n', ..] => "the line ends with CR alone; save it with LF or CRLF",
+        _ => null,
+    };
+
     private static TomlMistake? FindInvalidEscape(string message, string text, int offset)
     {
         var (start, line) = LineAt(text, offset);
-        if (line.Length == 0 || !AboutEscape().IsMatch(message))
+        if (line.Length == 0 || !message.Contains("escape"))
         {
             return null;
         }
@@ -403,9 +410,6 @@ internal static partial class TomlMistakes
     [GeneratedRegex(
         """(token|\bzk|credentials?|secret((?!secret)\w)*)["']?\s*[=:]""", RegexOptions.IgnoreCase)]
     private static partial Regex KeyOfSecret();
-
-    [GeneratedRegex("escape|hex", RegexOptions.IgnoreCase)]
-    private static partial Regex AboutEscape();
 
     [GeneratedRegex(@"\s//")]
     private static partial Regex SlashComment();

@@ -52,6 +52,13 @@ internal sealed class TomlReader(string text)
             return;
         }
 
+        // The file's own mark is gone by now. Tomlyn would skip a second one, which TOML forbids.
+        if (text.StartsWith('\uFEFF'))
+        {
+            Report(0, "this is a second byte order mark; remove it");
+            return;
+        }
+
         DocumentSyntax document;
         try
         {

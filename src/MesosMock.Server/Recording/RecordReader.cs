@@ -103,7 +103,7 @@ internal sealed class RecordReader : IDisposable
         _lineNumber++;
         try
         {
-            return TextFile.ReadLine(_lines, ReadJsonLine);
+            return TextFile.Read(ReadJsonLine);
         }
         catch (FormatException error)
             when (error.InnerException is DecoderFallbackException && _bytes.HasEnded)
@@ -119,10 +119,10 @@ internal sealed class RecordReader : IDisposable
 
     /// <summary>Refuses a file that is not JSON by its first character: it may have no line break,
     /// and would be read up to the line limit.</summary>
-    private string? ReadJsonLine(StreamReader lines) =>
-        _lineNumber == 1 && lines.Peek() is not (EndOfFile or '{' or '[' or ' ')
+    private string? ReadJsonLine() =>
+        _lineNumber == 1 && _lines.Peek() is not (EndOfFile or '{' or '[' or ' ')
             ? throw new RecordException(_lineNumber, "it is not JSON")
-            : lines.ReadLine();
+            : _lines.ReadLine();
 
     private RecordedLine Read(JsonElement line)
     {

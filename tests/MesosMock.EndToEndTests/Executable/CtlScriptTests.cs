@@ -97,7 +97,7 @@ public sealed class CtlScriptTests
     }
 
     [LinuxTheory(Linux.Processes)]
-    [InlineData(@"frameworks error all \344x\n", "this line or a later one is not UTF-8")]
+    [InlineData(@"frameworks error all \344x\n", "the text is not UTF-8")]
     [InlineData(@"heal # first\ragents kill all\r", "the lines end with CR alone")]
     public async Task Standard_input_that_is_no_usual_text_is_refused_with_the_cause(
         string bytes, string cause)

@@ -50,8 +50,8 @@ public sealed class SavedSettingsTests
     [Theory]
     [InlineData("2320 FC 0A", "not UTF-8")]
     [InlineData("EFBBBF 2320 FC 0A", "not UTF-8")]
-    [InlineData("FFFE 2300 00D8 0A00", "broken UTF-16")]
-    [InlineData("2300 0A00", "without a byte order mark")]
+    [InlineData("EFBBBF EFBBBF 230A", "second byte order mark")]
+    [InlineData("2300 0A00", "null character; save the file as UTF-8")]
     [InlineData("2320 0D 2320 0D", "CR alone")]
     public void Saving_leaves_a_file_alone_that_it_cannot_decode(string hex, string cause)
     {

@@ -34,7 +34,7 @@ public sealed class ClientAccessTests : IDisposable
 
         var problems = new ClientAccess { Credential = $"file://{_file.Path}" }.FindProblems();
 
-        Assert.EndsWith("line 1 is not UTF-8; save the file as UTF-8", Assert.Single(problems));
+        Assert.EndsWith(TextFile.NotUtf8, Assert.Single(problems));
     }
 
     [Fact]

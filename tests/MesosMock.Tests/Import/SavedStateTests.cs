@@ -167,24 +167,26 @@ public sealed class SavedStateTests
     [InlineData("latin-1", 0)]
     [InlineData("latin-1", 200_000)]
     [InlineData("utf-16 without a mark", 0)]
-    [InlineData("broken utf-16", 0)]
-    [InlineData("broken utf-16", 200_000)]
     public void A_master_state_in_another_encoding_is_refused(string way, int padding)
     {
-        var start = $"{{\"a\": \"{new string(' ', padding)}";
-        var end = $"\", {State[1..]}";
-        byte[] content = way switch
-        {
-            "latin-1" => Encoding.Latin1.GetBytes($"{start}ü{end}"),
-            "utf-16 without a mark" => Encoding.Unicode.GetBytes(State),
-            _ => [0xFF, 0xFE, .. Utf16(start), 0x00, 0xD8, .. Utf16(end)],
-        };
+        var content = way == "latin-1"
+            ? Encoding.Latin1.GetBytes($"{{\"a\": \"{new string(' ', padding)}ü\", {State[1..]}")
+            : Encoding.Unicode.GetBytes(State);
 
         var error = Assert.Throws<FormatException>(() => Read(content));
 
         Assert.Equal(SavedAnswer.NoText, error.Message);
+    }
 
-        static byte[] Utf16(string text) => Encoding.Unicode.GetBytes(text);
+    [Fact]
+    public void Half_a_character_of_UTF_16_becomes_the_replacement_character()
+    {
+        using var stream = new Utf8Stream(TextFile.Open(new MemoryStream([0xFF, 0xFE, 0, 0xD8])));
+        using var copy = new MemoryStream();
+
+        stream.CopyTo(copy);
+
+        Assert.Equal("\uFFFD"u8.ToArray(), copy.ToArray());
     }
 
     [Fact]

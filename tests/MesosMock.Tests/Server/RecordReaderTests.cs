@@ -113,7 +113,7 @@ public sealed class RecordReaderTests
 
     [Theory]
     [InlineData("latin1", "", "is not UTF-8")]
-    [InlineData("utf-16", "", "UTF-16 without a byte order mark", "u")]
+    [InlineData("utf-16", "", "it is not JSON", "u")]
     [InlineData("utf-16", "\uFEFF", null)]
     [InlineData("utf-8", "\uFEFF", null)]
     public void A_record_in_another_encoding_is_read_or_refused_with_the_cause(

@@ -5,8 +5,6 @@ namespace MesosMock.Tests.Toml;
 /// <summary>Tests how the bytes of a user's file become text, and that text bytes again.</summary>
 public sealed class TextFileTests
 {
-    private const string Fix = "; save the file as UTF-8";
-
     [Theory]
     [InlineData("utf-8", false)]
     [InlineData("utf-8", true)]
@@ -25,26 +23,19 @@ public sealed class TextFileTests
     }
 
     [Theory]
-    [InlineData("610A FC 0A", $"line 2 is not UTF-8{Fix}")]
-    [InlineData("EFBBBF 610A FC 0A", $"line 2 is not UTF-8{Fix}")]
-    [InlineData("610A C3", $"line 2 is not UTF-8{Fix}")]
-    [InlineData("610A C080", $"line 2 is not UTF-8{Fix}")]
-    [InlineData("610A EDA080", $"line 2 is not UTF-8{Fix}")]
-    [InlineData("610A F4908080", $"line 2 is not UTF-8{Fix}")]
-    [InlineData("FFFE 6100 0A00 00D8 6100", $"line 2 is broken UTF-16{Fix}")]
-    [InlineData("FEFF 0061 000A 00", $"line 2 is broken UTF-16{Fix}")]
-    [InlineData(
-        "6100 0A00", $"line 1 has a null character, as in UTF-16 without a byte order mark{Fix}")]
-    [InlineData(
-        "0061 00FC", $"line 1 has a null character, as in UTF-16 without a byte order mark{Fix}")]
-    [InlineData("EFBBBF EFBBBF 610A", "line 1 begins with two byte order marks; remove one")]
-    [InlineData("610D 620D", "the lines end with CR alone; save the file with LF or CRLF")]
-    public void Other_bytes_are_refused_with_the_cause_and_the_fix(string hex, string expected)
+    [InlineData("610A FC 0A")]
+    [InlineData("EFBBBF 610A FC 0A")]
+    [InlineData("610A C3")]
+    [InlineData("610A C080")]
+    [InlineData("610A EDA080")]
+    [InlineData("610A F4908080")]
+    [InlineData("0061 00FC")]
+    public void Bytes_that_are_not_UTF_8_are_refused_with_the_cause_and_the_fix(string hex)
     {
         var bytes = Convert.FromHexString(hex.Replace(" ", ""));
 
         var error = Assert.Throws<FormatException>(() => TextFile.Decode(bytes));
 
-        Assert.Equal(expected, error.Message);
+        Assert.Equal("the text is not UTF-8; save the file as UTF-8", error.Message);
     }
 }

@@ -31,6 +31,9 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     /// <summary>Null unless the request is a valid action.</summary>
     public ParsedAction? Action => IsAction ? ActionLines.Parse($"{Body?["action"]}") : null;
 
+    public static CtlRequest Refused(string problem) =>
+        new(Path: "", Body: null) { Problem = problem };
+
     /// <summary>Reads words that a shell has split; a single one may be a whole action.</summary>
     public static CtlRequest FromWords(IReadOnlyList<string> words)
     {
@@ -137,9 +140,6 @@ internal sealed record CtlRequest(string Path, JsonObject? Body)
     /// <c>fault list</c>.</summary>
     private static bool IsList(IReadOnlyList<string> words) =>
         words is ["agents" or "frameworks" or "offers" or "tasks", "list", ..];
-
-    private static CtlRequest Refused(string problem) =>
-        new(Path: "", Body: null) { Problem = problem };
 
     private static string? FindMeantQuery(string word)
     {

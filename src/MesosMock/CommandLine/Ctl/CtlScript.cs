@@ -53,6 +53,12 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     private static CtlRequest? Read(string text)
     {
         var line = text.Trim();
+        if (line.Contains('\r'))
+        {
+            // A comment would hide all the commands after it.
+            return CtlRequest.Refused("the lines end with CR alone; save the file with LF or CRLF");
+        }
+
         if (line.StartsWith(Command, StringComparison.Ordinal))
         {
             line = line[Command.Length..];
@@ -117,7 +123,7 @@ internal sealed class CtlScript(CtlSender sender, CtlPrinter printer, CommandCon
     /// <summary>Reads on another thread, so that Ctrl-C can stop a read that blocks.</summary>
     private static Task<string?> ReadLineAsync(
         StreamReader input, CancellationToken cancellationToken) =>
-        Task.Run(() => TextFile.ReadLine(input, ReadLine)).WaitAsync(cancellationToken);
+        Task.Run(() => TextFile.Read(() => ReadLine(input))).WaitAsync(cancellationToken);
 
     /// <returns>The line, which is cut if it is too long; null at the end.</returns>
     private static string? ReadLine(StreamReader input)
