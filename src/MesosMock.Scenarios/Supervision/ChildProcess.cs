@@ -53,9 +53,8 @@ internal sealed record ChildOptions
     /// program that uses it.</summary>
     public bool HandlesSignals { get; init; } = true;
 
-    /// <summary>A watchdog for programs that run one after the other; null to start one for this
-    /// program alone.</summary>
-    public Watchdog? SharedWatchdog { get; init; }
+    /// <summary>A guard for several programs; null to start one for this program alone.</summary>
+    public ProcessGuard? SharedGuard { get; init; }
 
     /// <summary>Whether the user has set <c>no_proxy</c> for this program, so that it must stay as
     /// it is.</summary>
@@ -63,24 +62,20 @@ internal sealed record ChildOptions
 }
 
 /// <summary>A program of the user, with all processes that it starts.</summary>
-internal sealed partial class ChildProcess : IFrameworkProcess
+internal sealed class ChildProcess : IFrameworkProcess
 {
     /// <summary>A variable with this prefix has the value for <c>--env NAME</c>. So a binding puts
     /// no value on a command line, and a variable such as PATH does not change the mock.</summary>
     public const string PassedPrefix = "MESOSMOCK_ENV_";
 
-    private const int SignalNone = 0;
-    private const int SignalKill = 9;
-    private const int SignalTerminate = 15;
-
-    // A descendant of another user cannot be stopped, and may start processes without end.
-    private const int SearchesMax = 10;
+    // A daemon has left its parent and its session. Only this variable shows a guard where it came
+    // from. All programs of a mock have the same value, so it is not the mark of a family.
+    private const string MarkName = "MESOSMOCK_PARENT";
 
     // The exit code that shells use for a program that cannot be started.
     private const int NotFound = 127;
 
-    private static readonly int SignalStop = OperatingSystem.IsLinux() ? 19 : 17;
-    private static readonly int SignalContinue = OperatingSystem.IsLinux() ? 18 : 19;
+    private static readonly string MarkValue = $"{Guid.NewGuid():N}";
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DrainTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(20);
@@ -88,16 +83,13 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private static readonly PosixSignal[] Endings =
         [PosixSignal.SIGQUIT, PosixSignal.SIGINT, PosixSignal.SIGTERM];
 
-    // The path of setsid. .NET cannot itself give a child the process group by which its orphans
-    // are found.
-    private static readonly string? SetsidPath =
-        OperatingSystem.IsWindows() ? null : ProgramCheck.FindOnPath("setsid", "/usr/bin", "/bin");
-
     private readonly bool _hasGroup;
     private readonly bool _hasProc;
-    private readonly bool _sharesWatchdog;
     private readonly Process? _process;
-    private readonly Watchdog? _watchdog;
+    private readonly ProcessGuard? _guard;
+
+    // A started program has a family on Unix, and a job object on Windows.
+    private readonly ProcessFamily? _family;
     private readonly JobObject? _job;
     private readonly Task _reading = Task.CompletedTask;
     private readonly TimeProvider _time;
@@ -108,9 +100,6 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     private readonly Lock _disposal = new();
     private bool _isDisposed;
     private volatile bool _isEnding;
-
-    // Descendants outside the process's session can only be found while their ancestor runs.
-    private ProcessIdentity[] _descendants = [];
 
     /// <summary>Starts a program. A program that cannot be started appears to exit at
     /// once.</summary>
@@ -124,8 +113,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _time = time;
         _options = options;
         _hasProc = OperatingSystem.IsLinux() && options.MayHaveGroup;
-        _hasGroup = options.MayHaveGroup && SetsidPath is not null;
-        _sharesWatchdog = options.SharedWatchdog is not null;
+        _hasGroup = options.MayHaveGroup && ProcessGuard.SetsidPath is not null;
 
         var program = start.FileName;
         var line = start.Arguments;
@@ -143,12 +131,13 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         Secrets = FindSecrets(start, options);
         try
         {
-            // The watchdog starts first, so that the program never runs for long without it.
-            _watchdog = options.MayHaveGroup ? options.SharedWatchdog ?? StartWatchdog() : null;
+            // The guard starts first, so that the program never runs for long without it.
+            _guard = options.MayHaveGroup ? options.SharedGuard ?? StartGuard() : null;
             var process =
                 options.HandlesSignals ? IgnoredSignals.StartWithout(start) : Process.Start(start);
             _process = process!; // a program that cannot be started throws
-            _watchdog?.Guard(_process.Id);
+            _guard?.TryAdd(_process.Id);
+            _family = FamilyOf(_process);
             StoppedChildren.TakeReports();
             _job = JobObject.Enclose(_process);
             WarnOfOrphans(_process);
@@ -195,11 +184,13 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     public int? Id => ExitCode is null ? _process?.Id : null;
 
-    public bool IsGone => _process is null || (_process.HasExited && !HasOrphans(_process));
+    public bool IsGone => _process is null || (_process.HasExited && !HasOrphans());
 
     /// <returns>Null on a system with neither <c>/proc</c> nor <c>setsid</c>.</returns>
-    public static Watchdog? StartWatchdog() =>
-        OperatingSystem.IsLinux() || SetsidPath is not null ? new(SetsidPath) : null;
+    public static ProcessGuard? StartGuard() =>
+        OperatingSystem.IsLinux() || ProcessGuard.SetsidPath is not null
+            ? new($"{MarkName}={MarkValue}")
+            : null;
 
     /// <summary>Completes when the process has exited and, unless another process holds the pipes
     /// open, its output has been read.</summary>
@@ -223,18 +214,9 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
         lock (_disposal)
         {
-            if (_process is null || _isDisposed)
+            if (!_isDisposed)
             {
-                return true;
-            }
-
-            if (isSuspended)
-            {
-                Suspend(_process);
-            }
-            else
-            {
-                SignalAll(_process, SignalContinue);
+                Signal(isSuspended ? Posix.SignalStop : Posix.SignalContinue);
             }
         }
 
@@ -276,13 +258,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         }
 
         _isEnding = true;
-        FindDescendants(_process);
+        Signal(Posix.SignalTerminate);
         var start = _time.GetTimestamp();
-        var isAnyAlive = Send(_process, SignalTerminate);
-        while (isAnyAlive && _time.GetElapsedTime(start) < Grace)
+        while (_family is { Exists: true } && _time.GetElapsedTime(start) < Grace)
         {
             await Task.Delay(Interval, _time);
-            isAnyAlive = IsAnyAlive(_process);
         }
 
         Kill(_process);
@@ -295,14 +275,6 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             _process.Dispose();
         }
     }
-
-    [LibraryImport("libc", EntryPoint = "kill")]
-    private static partial int SendSignal(int process, int signal);
-
-    [LibraryImport("libc", EntryPoint = "getpgid")]
-    private static partial int GetGroup(int process);
-
-    private static bool TrySignal(int process, int signal) => SendSignal(process, signal) == 0;
 
     private static void PrependSetsid(ProcessStartInfo start)
     {
@@ -318,7 +290,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
             start.ArgumentList.Insert(1, start.FileName);
         }
 
-        start.FileName = SetsidPath;
+        start.FileName = ProcessGuard.SetsidPath;
     }
 
     private static void AddVariables(
@@ -326,7 +298,7 @@ internal sealed partial class ChildProcess : IFrameworkProcess
     {
         // Python would buffer its output, since it goes to a pipe.
         start.Environment.TryAdd("PYTHONUNBUFFERED", "1");
-        Watchdog.Mark(start);
+        start.Environment[MarkName] = MarkValue;
         foreach (var name in start.Environment.Keys.ToArray())
         {
             if (name.StartsWith(PassedPrefix, StringComparison.Ordinal))
@@ -357,6 +329,10 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         return secrets;
     }
 
+    private ProcessFamily? FamilyOf(Process process) => OperatingSystem.IsWindows()
+        ? null
+        : new(process.Id) { UsesProc = _hasProc, IsLeaderReaped = () => process.HasExited };
+
     private void WarnOfOrphans(Process process)
     {
         var isRefused = OperatingSystem.IsWindows() && _job is null && !process.HasExited;
@@ -375,54 +351,22 @@ internal sealed partial class ChildProcess : IFrameworkProcess
 
     private void EndGuard()
     {
-        if (_sharesWatchdog)
+        if (_options.SharedGuard is null)
         {
-            _watchdog?.Release();
+            _guard?.Dismiss();
         }
-        else
+        else if (_process is not null)
         {
-            _watchdog?.Dispose();
-        }
-    }
-
-    /// <summary>Finds the descendants outside the process group; its members would get each signal
-    /// twice.</summary>
-    private void FindDescendants(Process process)
-    {
-        // The ID of an ended process is not reused while its session has members.
-        var ownsId = !process.HasExited
-            || (_hasGroup && !TrySignal(process.Id, SignalNone) && MayHaveOrphans(process));
-        if (!OperatingSystem.IsWindows() && (ownsId || _descendants.Length > 0))
-        {
-            int? root = ownsId ? process.Id : null;
-            var all = ProcessTable.FindDescendants(root, _descendants, _hasProc);
-            _descendants = [.. all.Where(descendant => GetGroup(descendant.Id) != process.Id)];
+            _guard?.Remove(_process.Id);
         }
     }
 
-    private bool MayHaveOrphans(Process process) =>
-        !_hasProc || ProcessTable.HasSession(process.Id);
-
-    /// <summary>Stops the process and its descendants. A descendant may start another one before
-    /// its signal arrives, so the search repeats until it finds no new one.</summary>
-    private void Suspend(Process process)
+    private void Signal(int signal)
     {
-        ProcessIdentity[] stopped = [];
-        SignalAll(process, SignalStop);
-        for (var i = 0; i < SearchesMax && _descendants.Except(stopped).Any(); i++)
+        if (_family is not null)
         {
-            stopped = _descendants;
-            SignalAll(process, SignalStop);
+            ProcessFamily.Signal(signal, _family);
         }
-    }
-
-    private void SignalAll(Process process, int signal)
-    {
-        // The process group gets the signal first, since the search for descendants takes some
-        // milliseconds.
-        TrySignalGroupOrProcess(process, signal);
-        FindDescendants(process);
-        TrySignalDescendants(signal);
     }
 
     private void Kill(Process process)
@@ -430,11 +374,11 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         if (OperatingSystem.IsWindows())
         {
             KillOnWindows(process);
-            return;
         }
-
-        Suspend(process);
-        Send(process, SignalKill);
+        else
+        {
+            Signal(Posix.SignalKill);
+        }
     }
 
     private void KillOnWindows(Process process)
@@ -455,64 +399,14 @@ internal sealed partial class ChildProcess : IFrameworkProcess
         _job?.Dispose();
     }
 
-    private bool HasOrphans(Process process)
+    private bool HasOrphans()
     {
-        if (!IsAnyAlive(process))
+        if (_family is { Exists: false })
         {
-            FindDescendants(process);
+            ProcessFamily.Search(_family);
         }
 
-        return IsAnyAlive(process);
-    }
-
-    private bool IsAnyAlive(Process process) => Send(process, SignalNone);
-
-    /// <returns>Whether any process is left to receive the signal.</returns>
-    private bool Send(Process process, int signal)
-    {
-        if (OperatingSystem.IsWindows())
-        {
-            return false;
-        }
-
-        var hasReachedDescendant = TrySignalDescendants(signal);
-        var hasReachedProcess = TrySignalGroupOrProcess(process, signal);
-        return hasReachedDescendant || hasReachedProcess;
-    }
-
-    /// <summary>Signals the process's descendants, and forgets those that have ended.</summary>
-    private bool TrySignalDescendants(int signal)
-    {
-        var survivors = new List<ProcessIdentity>();
-        foreach (var descendant in _descendants)
-        {
-            if (TrySignal(descendant.Id, signal))
-            {
-                survivors.Add(descendant);
-            }
-        }
-
-        _descendants = [.. survivors];
-        return survivors.Count > 0;
-    }
-
-    private static bool TrySignalGroupOrProcess(Process process, int signal)
-    {
-        // The ID of an ended process is reused only when its group is empty.
-        var hasExited = process.HasExited;
-        var isIdReused = hasExited && TrySignal(process.Id, SignalNone);
-        if (isIdReused)
-        {
-            return false;
-        }
-
-        // A negative id stands for the process group.
-        if (TrySignal(-process.Id, signal))
-        {
-            return true;
-        }
-
-        return !hasExited && TrySignal(process.Id, signal);
+        return _family is { Exists: true };
     }
 
     /// <summary>The terminal's signals do not reach another session. This forwards SIGQUIT, which

@@ -17,8 +17,8 @@ internal sealed class ShellCommands(
     // Commands that still run, or have left something running, such as a database.
     private readonly ConcurrentDictionary<ChildProcess, bool> _running = [];
 
-    // A watchdog for each run would take more processor time than a small probe itself.
-    private Watchdog? _probeWatchdog;
+    // A guard for each run would take more processor time than a small probe itself.
+    private ProcessGuard? _probeGuard;
 
     /// <summary>Whether an exit code says that a program could not be started.</summary>
     public static bool IsNotStarted(int exitCode) => NotStartedCodes.Contains(exitCode);
@@ -58,8 +58,8 @@ internal sealed class ShellCommands(
     public async Task<(ProbeState State, int ExitCode)> ProbeAsync(
         string line, OutputLog output, CancellationToken cancellationToken)
     {
-        _probeWatchdog ??= TryStartWatchdog();
-        var child = Start(line, output, _probeWatchdog);
+        _probeGuard ??= TryStartGuard();
+        var child = Start(line, output, _probeGuard);
         await child.WaitAsync().WaitAsync(cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         var exitCode = child.ExitCode;
@@ -78,24 +78,24 @@ internal sealed class ShellCommands(
     public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_running.Keys.Select(child => child.DisposeAsync().AsTask()));
-        _probeWatchdog?.Dispose();
-        _probeWatchdog = null;
+        _probeGuard?.Dismiss();
+        _probeGuard = null;
     }
 
-    private static Watchdog? TryStartWatchdog()
+    private static ProcessGuard? TryStartGuard()
     {
         try
         {
-            return ChildProcess.StartWatchdog();
+            return ChildProcess.StartGuard();
         }
         catch (Win32Exception)
         {
-            // The run then starts a watchdog of its own, and reports it if that fails too.
+            // The run then starts a guard of its own, and reports it if that fails too.
             return null;
         }
     }
 
-    private ChildProcess Start(string line, OutputLog output, Watchdog? watchdog = null)
+    private ChildProcess Start(string line, OutputLog output, ProcessGuard? guard = null)
     {
         var values = settings();
         var start = ProgramStart.OfShell(line, values.FillArgument);
@@ -103,7 +103,7 @@ internal sealed class ShellCommands(
         {
             OnOutput = output.Append,
             Secrets = secrets,
-            SharedWatchdog = watchdog,
+            SharedGuard = guard,
         };
         return new ChildProcess(start, values, time, options);
     }

@@ -58,10 +58,8 @@ internal sealed class StarvationMeter(string root = "/proc")
     {
         var interval = Durations.Min(now - _statesReadAt, Interval);
         _statesReadAt = now;
-        var status = process is not null && Directory.Exists(root)
-            ? ProcessTable.ReadStatus($"{process}", root)
-            : [];
-        IsSuspended = status is ["T" or "t", ..];
+        IsSuspended = process is { } id && Directory.Exists(root)
+            && ProcessTable.Read(id, root) is { IsStopped: true };
         if (IsSuspended)
         {
             Interlocked.Add(ref _ticks, interval.Ticks);

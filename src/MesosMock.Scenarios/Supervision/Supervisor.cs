@@ -219,8 +219,9 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
             return null;
         }
 
-        var descendants = ProcessTable.FindDescendants(id, known: [], OperatingSystem.IsLinux());
-        return descendants.Select(process => $"{process.Id}").Append($"{id}").ToHashSet();
+        var family = new ProcessFamily(id);
+        ProcessFamily.Search(family);
+        return family.Members.Select(process => $"{process.Id}").Append($"{id}").ToHashSet();
     }
 
     public string? Change(SchedulerChange change) =>

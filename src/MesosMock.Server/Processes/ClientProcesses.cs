@@ -18,11 +18,11 @@ internal sealed class ClientProcesses(TimeProvider time)
     private int _searches;
 
     public static bool IsRunning(ClientProcess process) =>
-        ProcessEntry.Read(process.Id) is { IsZombie: false } now && now.Start == process.Start;
+        ProcessTable.Read(process.Id) is { IsZombie: false } now && now.Start == process.Start;
 
     /// <summary>The process that has a socket open, among those whose files Linux shows to the
     /// mock. A client is usually among the youngest.</summary>
-    public static ProcessEntry? FindHolder(SocketRow socket) => ProcessEntry.ReadAll()
+    public static ProcessEntry? FindHolder(SocketRow socket) => new ProcessTable().ById.Values
         .OrderByDescending(process => process.Start)
         .FirstOrDefault(process => ListFiles(process.Id).Contains(socket.Link));
 

@@ -3,8 +3,9 @@ using Microsoft.Win32.SafeHandles;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>The Linux calls that .NET lacks: processes started by .NET have no session of their
-/// own, and their exit code does not distinguish a signal from an exit.</summary>
+/// <summary>The Unix calls that .NET lacks: processes started by .NET have no session of their own,
+/// and their exit code does not distinguish a signal from an exit. Starting a process and waiting
+/// for it need Linux.</summary>
 internal static partial class Posix
 {
     public const int SignalNone = 0;
@@ -13,8 +14,6 @@ internal static partial class Posix
     public const int SignalQuit = 3;
     public const int SignalKill = 9;
     public const int SignalTerminate = 15;
-    public const int SignalContinue = 18;
-    public const int SignalStop = 19;
 
     private const string Library = "libc";
 
@@ -37,6 +36,10 @@ internal static partial class Posix
 
     // The wait flags WEXITED and WNOWAIT, which wait for an exit without reaping the process.
     private const int ExitedAndKept = 4 | 0x0100_0000;
+
+    public static int SignalStop { get; } = OperatingSystem.IsLinux() ? 19 : 17;
+
+    public static int SignalContinue { get; } = OperatingSystem.IsLinux() ? 18 : 19;
 
     /// <summary>Starts a program as the leader of a new session.</summary>
     /// <param name="program">The program, with a path as its file.</param>
@@ -114,7 +117,14 @@ internal static partial class Posix
     }
 
     /// <summary>Sends a signal. A process that is gone, or of another user, gets none.</summary>
-    public static void Signal(int id, int signal) => _ = Kill(id, signal);
+    /// <returns>Whether a process has got it.</returns>
+    public static bool Signal(int id, int signal) => Kill(id, signal) == 0;
+
+    [LibraryImport(Library, EntryPoint = "getpgid")]
+    public static partial int GetGroup(int id);
+
+    [LibraryImport(Library, EntryPoint = "getsid")]
+    public static partial int GetSession(int id);
 
     /// <summary>Stops ignoring SIGCHLD, since Linux discards exit statuses while it is
     /// ignored.</summary>

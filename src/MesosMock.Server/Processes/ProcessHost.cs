@@ -318,7 +318,7 @@ internal sealed class ProcessHost : IAsyncDisposable
     /// An agent forks first, so a program that cannot be executed starts, and exits with 1
     /// (src/slave/containerizer/mesos/launch.cpp).
     /// </summary>
-    private ProcessTrees.Tree? TryStart(ProgramLaunch program, OutputFile output, OutputFile errors)
+    private ProcessFamily? TryStart(ProgramLaunch program, OutputFile output, OutputFile errors)
     {
         try
         {
@@ -342,7 +342,7 @@ internal sealed class ProcessHost : IAsyncDisposable
 
         /// <summary>The job's process tree; null until it has started, and if the job is a task's
         /// check.</summary>
-        public ProcessTrees.Tree? Tree { get; set; }
+        public ProcessFamily? Tree { get; set; }
 
         /// <summary>Whether the process's exit was reported to the simulator while its descendants
         /// were still running.</summary>

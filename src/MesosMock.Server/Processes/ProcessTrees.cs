@@ -1,16 +1,9 @@
-using System.Collections.Concurrent;
-using System.Globalization;
-using System.Text;
 using Microsoft.Win32.SafeHandles;
 
 namespace MesosMock.Server.Processes;
 
-/// <summary>
-/// Starts programs, and signals them together with their descendants. A process belongs to a
-/// program if it is in the program's session, has the program's mark in its environment, or has a
-/// parent that belongs to the program. So a daemon is found, too, and so is a process with an empty
-/// environment.
-/// </summary>
+/// <summary>Starts the programs of real tasks, each as a <see cref="ProcessFamily"/> with its own
+/// session and mark, and signals them without blocking the caller.</summary>
 internal sealed class ProcessTrees : IAsyncDisposable
 {
     private const string MarkName = "MESOSMOCK_PROCESS";
@@ -18,19 +11,13 @@ internal sealed class ProcessTrees : IAsyncDisposable
     private const int NoSuchFile = 2; // ENOENT
     private const int UnknownFormat = 8; // ENOEXEC
 
-    // A program that forks faster than it is killed is left to the guard process, which cleans up
-    // when the mock ends.
-    private const int KillRoundsMax = 100;
-
     private readonly string _markPrefix = $"{MarkName}={Guid.NewGuid():N}-";
-    private readonly ConcurrentDictionary<int, Tree> _bySession = new();
     private readonly IReadOnlyList<KeyValuePair<string, string>> _environment;
     private readonly ProcessGuard _guard;
-    private readonly long _ownStart = ProcessEntry.Read(Environment.ProcessId)?.Start ?? 0;
     private readonly Lock _requestsLock = new();
 
-    // The signals that wait for the next scan of /proc, in order. One scan serves all of them, so
-    // the list holds only the requests that the loop makes during one scan.
+    // The signals that wait for the next batch, in order. A few scans of /proc serve all of them,
+    // so the list holds only the requests that the loop makes during those.
     private List<SignalRequest> _requests = [];
     private Task _lastBatch = Task.CompletedTask;
     private long _lastMarkNumber;
@@ -54,7 +41,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
     /// <param name="output">The program's standard output; null for none.</param>
     /// <param name="errors">The program's standard error; null for none.</param>
     /// <exception cref="Win32Exception">The program cannot be executed.</exception>
-    public Tree Start(ProgramLaunch program, SafePipeHandle? output, SafePipeHandle? errors)
+    public ProcessFamily Start(
+        ProgramLaunch program, SafePipeHandle? output, SafePipeHandle? errors)
     {
         var markNumber = Interlocked.Increment(ref _lastMarkNumber);
         var mark = $"{_markPrefix}{markNumber}";
@@ -69,8 +57,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
         var file = Find(program.File, variables["PATH"], program.Directory);
         var complete = program with { File = file, Environment = [.. variables] };
         var processId = Spawn(complete, output, errors);
-        var tree = new Tree(processId, mark);
-        _bySession[tree.Id] = tree;
+        var tree = new ProcessFamily(processId) { Mark = mark };
         if (!_guard.TryAdd(tree.Id))
         {
             // Kill the program, since without the cleanup shell it might outlive the mock.
@@ -84,7 +71,7 @@ internal sealed class ProcessTrees : IAsyncDisposable
     /// <param name="tree">A program; nothing happens if it has ended.</param>
     /// <param name="signal">The signal's number.</param>
     /// <param name="isForAll">Whether the program's descendants get the signal, too.</param>
-    public void Signal(Tree tree, int signal, bool isForAll = true)
+    public void Signal(ProcessFamily tree, int signal, bool isForAll = true)
     {
         lock (_requestsLock)
         {
@@ -104,7 +91,8 @@ internal sealed class ProcessTrees : IAsyncDisposable
     /// to kill them at once.</param>
     /// <param name="kill">Kills the program.</param>
     /// <returns>The program's wait status.</returns>
-    public async Task<int> WaitAsync(Tree tree, Func<int, Task>? linger, CancellationToken kill)
+    public async Task<int> WaitAsync(
+        ProcessFamily tree, Func<int, Task>? linger, CancellationToken kill)
     {
         int? status = null;
         try
@@ -128,16 +116,13 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
 
         _guard.Remove(tree.Id);
-        lock (tree.Reaping)
-        {
-            _bySession.TryRemove(tree.Id, out _);
-            return Posix.Reap(tree.Id) ?? status ?? WaitStatus.Unknown;
-        }
+        tree.Release();
+        return Posix.Reap(tree.Id) ?? status ?? WaitStatus.Unknown;
     }
 
     /// <summary>Runs the final cleanup of task processes. Call this after all programs have been
     /// waited for.</summary>
-    public ValueTask DisposeAsync() => _guard.DisposeAsync();
+    public ValueTask DisposeAsync() => new(_guard.CleanUpAsync());
 
     /// <summary>
     /// Looks for a file in the sandbox, and then as <c>execvp</c> does
@@ -179,13 +164,13 @@ internal sealed class ProcessTrees : IAsyncDisposable
         }
     }
 
-    private async Task<bool> HasLivingMembersAsync(Tree tree)
+    private async Task<bool> HasLivingMembersAsync(ProcessFamily tree)
     {
         await SignalAsync(tree, Posix.SignalNone).ConfigureAwait(false);
-        return tree.HasLivingMembers;
+        return tree.Members.Count > 0;
     }
 
-    private Task SignalAsync(Tree tree, int signal)
+    private Task SignalAsync(ProcessFamily tree, int signal)
     {
         lock (_requestsLock)
         {
@@ -204,183 +189,24 @@ internal sealed class ProcessTrees : IAsyncDisposable
             _requests = [];
         }
 
-        // A process may fork between the scan and its SIGKILL, so rescan until no new process
-        // appears.
-        var killed = new HashSet<int>();
-        for (var round = 0; round < KillRoundsMax && requests.Count > 0; round++)
+        // Each program gets its signals in order: first all first ones are sent, and so on.
+        var steps = requests.GroupBy(request => request.Tree)
+            .SelectMany(ofTree => ofTree.Index())
+            .GroupBy(one => (one.Index, one.Item.Signal, one.Item.IsForAll), one => one.Item.Tree)
+            .OrderBy(step => step.Key.Index);
+        foreach (var step in steps)
         {
-            var members = FindMembers();
-            var toRepeat = new List<SignalRequest>();
-            foreach (var request in requests)
+            ProcessFamily[] trees = [.. step];
+            if (step.Key.IsForAll)
             {
-                var hasKilled = Send(request, members[request.Tree], killed);
-                if (hasKilled)
-                {
-                    toRepeat.Add(request);
-                }
+                ProcessFamily.Signal(step.Key.Signal, trees);
             }
-
-            requests = toRepeat;
+            else
+            {
+                Array.ForEach(trees, tree => tree.SignalLeader(step.Key.Signal));
+            }
         }
     }
 
-    /// <returns>Whether the request has killed a process, and so has to be repeated.</returns>
-    private bool Send(SignalRequest request, IEnumerable<int> members, HashSet<int> killed)
-    {
-        var (tree, signal, isForAll) = request;
-        lock (tree.Reaping)
-        {
-            var isReaped = _bySession.GetValueOrDefault(tree.Id) != tree;
-            if (isReaped)
-            {
-                return false;
-            }
-
-            tree.HasLivingMembers = members.Any();
-
-            // The session leader is signalled first. Otherwise a shell might see its child end, and
-            // exit.
-            var targets = isForAll ? members.Prepend(tree.Id) : [tree.Id];
-            var ids = targets.Except(killed).ToArray();
-            foreach (var id in ids)
-            {
-                Posix.Signal(id, signal);
-            }
-
-            if (signal != Posix.SignalKill)
-            {
-                return false;
-            }
-
-            killed.UnionWith(ids);
-            var hasKilledLivingProcess = ids.Intersect(members).Any();
-            return hasKilledLivingProcess;
-        }
-    }
-
-    private ILookup<Tree?, int> FindMembers()
-    {
-        var entries = ProcessEntry.ReadAll()
-            .Where(entry => entry.Start >= _ownStart && !entry.IsZombie)
-            .ToDictionary(entry => entry.Id);
-        var byMark = _bySession.Values.ToDictionary(tree => tree.Mark);
-        var owners = new Dictionary<int, Tree?>();
-        return entries.Keys.ToLookup(OwnerOf);
-
-        Tree? OwnerOf(int id)
-        {
-            if (owners.TryGetValue(id, out var knownOwner))
-            {
-                return knownOwner;
-            }
-
-            // The null entry ends the recursion if parents form a cycle.
-            owners[id] = null;
-            if (!entries.TryGetValue(id, out var entry))
-            {
-                return null;
-            }
-
-            var owner = _bySession.GetValueOrDefault(entry.Session) ?? OwnerOf(entry.Parent);
-            if (owner is null && entry.FindVariable(_markPrefix) is { } mark)
-            {
-                owner = byMark.GetValueOrDefault(mark);
-            }
-
-            owners[id] = owner;
-            return owner;
-        }
-    }
-
-    private readonly record struct SignalRequest(Tree Tree, int Signal, bool IsForAll);
-
-    /// <summary>A started process and its descendants.</summary>
-    /// <param name="id">The ID of the program's first process, and of its session.</param>
-    /// <param name="mark">The environment variable that marks the program, including the variable's
-    /// name.</param>
-    internal sealed class Tree(int id, string mark)
-    {
-        public int Id => id;
-
-        public string Mark => mark;
-
-        /// <summary>Whether the last signal to the program found a living process.</summary>
-        public bool HasLivingMembers { get; set; }
-
-        /// <summary>The lock for signalling and reaping the process, since a reaped process id may
-        /// be reused.</summary>
-        public Lock Reaping { get; } = new();
-    }
-}
-
-/// <summary>A process's entry in <c>/proc</c>; see proc(5).</summary>
-internal sealed record ProcessEntry(int Id, int Parent, int Session, long Start, bool IsZombie)
-{
-    // The fields of /proc/ID/stat, counted from the end of the program's name.
-    private const int StateField = 1;
-    private const int ParentField = 2;
-    private const int SessionField = 4;
-    private const int ThreadCountField = 18;
-    private const int StartTimeField = 20;
-
-    public static List<ProcessEntry> ReadAll()
-    {
-        try
-        {
-            return
-            [
-                .. Directory.EnumerateDirectories("/proc")
-                    .Select(Path.GetFileName)
-                    .Select(name => int.TryParse(name, out var id) ? Read(id) : null)
-                    .OfType<ProcessEntry>(),
-            ];
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // /proc cannot be scanned, since no file can be opened now. Each program's first
-            // process still gets its signals, and the cleanup shell finds the others when the mock
-            // ends.
-            return [];
-        }
-    }
-
-    /// <returns>Null if the process is gone.</returns>
-    public static ProcessEntry? Read(int id)
-    {
-        var line = ReadFile(id, "stat");
-        var nameEnd = line.LastIndexOf(')') + 1;
-        var fields = line[nameEnd..].Split(' ');
-        if (fields.Length <= StartTimeField)
-        {
-            return null;
-        }
-
-        // A process whose first thread has ended looks like a zombie while others run.
-        var hasOtherThreads = fields[ThreadCountField] is not ("0" or "1");
-        var isZombie = fields[StateField] == "Z" && !hasOtherThreads;
-        return new ProcessEntry(
-            id,
-            int.Parse(fields[ParentField], CultureInfo.InvariantCulture),
-            int.Parse(fields[SessionField], CultureInfo.InvariantCulture),
-            long.Parse(fields[StartTimeField], CultureInfo.InvariantCulture),
-            isZombie);
-    }
-
-    /// <summary>The environment variable that starts with the given text, including its name; null
-    /// if there is none.</summary>
-    public string? FindVariable(string start) => ReadFile(Id, "environ").Split('\0')
-        .FirstOrDefault(variable => variable.StartsWith(start, StringComparison.Ordinal));
-
-    private static string ReadFile(int id, string name)
-    {
-        try
-        {
-            return Encoding.Latin1.GetString(File.ReadAllBytes($"/proc/{id}/{name}"));
-        }
-        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
-        {
-            // The process has ended, or it belongs to another user and so is not a task.
-            return "";
-        }
-    }
+    private readonly record struct SignalRequest(ProcessFamily Tree, int Signal, bool IsForAll);
 }

@@ -1,7 +1,7 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using MesosMock.EndToEndTests.RealTasks;
-using MesosMock.Scenarios.Supervision;
+using MesosMock.Server.Processes;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Testing;
@@ -135,8 +135,7 @@ public sealed class RunningFrameworkTests : IDisposable
         await Patience.UntilAsync(
             () => Task.FromResult(framework.Output is [_] ? null : "the orphan has not started"));
         var orphan = int.Parse(framework.Output[0]);
-        var group = ProcessTable.ReadStatus($"{orphan}")[2];
-        Assert.Equal($"{framework.Process.Id}", group);
+        Assert.Equal(framework.Process.Id, Posix.GetGroup(orphan));
 
         await framework.DisposeAsync();
 
