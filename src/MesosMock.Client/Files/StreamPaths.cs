@@ -40,6 +40,7 @@ internal static class StreamPaths
 
     // .NET shows a pipe as an empty file, and opening a pipe to find out would end its reader. The
     // runtime's own wrapper of stat has one layout on all Unix systems, which libc's has not.
+    // RuntimeWorkaroundTests checks both.
     [DllImport("libSystem.Native", EntryPoint = "SystemNative_Stat")]
     private static extern int Stat(byte[] path, [Out] int[] status);
 

@@ -6,7 +6,8 @@ namespace MesosMock.Scenarios.Supervision;
 internal static class SocketThreads
 {
     // Read once by System.Net.Sockets (SocketAsyncEngine.Unix.cs), before the first socket.
-    private const string InlineCompletions = "DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS";
+    // RuntimeWorkaroundTests fails if the runtime drops it.
+    public const string InlineCompletions = "DOTNET_SYSTEM_NET_SOCKETS_INLINE_COMPLETIONS";
 
     private static bool IsSetByMock { get; set; }
 
