@@ -26,7 +26,8 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
     public async Task A_weak_story_stays_weak_until_it_is_mended(int skipped, int count)
     {
         List<string> broken = [];
-        var loops = Enumerable.Range(1, 100 * (skipped + count)).Select(seed => new DrawnLoop(seed));
+        var loops = Enumerable.Range(1, 100 * (skipped + count))
+            .Select(seed => new DrawnLoop(seed));
         foreach (var loop in loops.Where(loop => loop.IsCalmService).Skip(skipped).Take(count))
         {
             var run = loop.BreakSlowService();
