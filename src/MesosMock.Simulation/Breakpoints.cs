@@ -36,12 +36,13 @@ internal sealed class Breakpoints(Simulator simulator)
     /// <see cref="All"/>.</returns>
     public ActionRefusal? Add(string text)
     {
-        if (!WaitExpression.TryParse(text, out var expression, out var error))
+        var parser = new WaitParser(text, isOfScenario: false);
+        if (parser.Parse() is not { } root)
         {
-            return ActionRefusal.Bad(error);
+            return ActionRefusal.Bad(parser.Error);
         }
 
-        var added = new Breakpoint(_lastNumber + 1, text, expression!, simulator); // it is valid
+        var added = new Breakpoint(_lastNumber + 1, text, new(root, parser), simulator);
         if (added.Arm() is { } problem)
         {
             return ActionRefusal.Bad(problem);
@@ -229,7 +230,7 @@ internal sealed class Breakpoints(Simulator simulator)
 /// <summary>A breakpoint, hit each time its expression becomes true. The expression counts calls
 /// and events since the last hit.</summary>
 internal sealed class Breakpoint(
-    int number, string text, WaitExpression expression, Simulator simulator)
+    int number, string text, ClusterExpression expression, Simulator simulator)
 {
     private static readonly string[] WordsOfState =
         ["count", WorkCondition.Copies, WorkCondition.Missing];
@@ -259,7 +260,7 @@ internal sealed class Breakpoint(
     /// <returns>Why the expression cannot be a breakpoint; null if it can.</returns>
     public string? Arm()
     {
-        if (expression.NeedsLinter || expression.Words.Contains(SteadyCondition.Word))
+        if (expression.NeedsLinter || expression.Words.Contains(WaitParser.SteadyWord))
         {
             return "lint and steady depend on real time, so they cannot stop a run; "
                 + "break at a call, an event or a count";

@@ -61,11 +61,7 @@ internal sealed class Cluster
 
     /// <summary>How many targets a selector matches now.</summary>
     /// <param name="selector">A selector of one kind.</param>
-    public int Count(Selector selector)
-    {
-        var targets = _simulator.Targets;
-        return targets.Find(selector.Kind, selector).Count + targets.CountLeftBehind(selector);
-    }
+    public int Count(Selector selector) => _simulator.Targets.Count(selector);
 
     internal Simulator Simulator => _simulator;
 
@@ -77,7 +73,7 @@ internal sealed class Cluster
     /// <summary>Starts a linter. Call it before the first command.</summary>
     public Linter StartLinter(LintOptions options)
     {
-        _simulator.Observers.Linter = new Linter(_simulator, options);
+        _simulator.Observers.Linter = new Linter(_simulator.Observers, options);
         return _simulator.Observers.Linter;
     }
 

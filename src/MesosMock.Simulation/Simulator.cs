@@ -6,7 +6,7 @@ namespace MesosMock.Simulation;
 /// <summary>
 /// State of the simulated cluster, with its time, random draws and output. Single-threaded.
 /// </summary>
-internal sealed class Simulator
+internal sealed class Simulator : IClusterFacts
 {
     private readonly List<Effect> _effects = [];
 
@@ -233,6 +233,26 @@ internal sealed class Simulator
     public OperatorSubscribers? OperatorStreams =>
         OperatorSubscribers.Count > 0 ? OperatorSubscribers : null;
 
+    bool IClusterFacts.IsAtBreakpoint => Breakpoints.IsStopped;
+
+    IMasterFacts IClusterFacts.Masters => Masters;
+
+    IOfferFacts IClusterFacts.Offers => Offers;
+
+    IReadOnlyList<ClusterTask> IClusterFacts.InheritedOnVolumes => Inheritance.OnVolumes;
+
+    IJournalFacts IClusterFacts.Journal => Journal;
+
+    ActionHistory IClusterFacts.PastActions => Actions.History;
+
+    IFaultFacts IClusterFacts.Faults => Faults;
+
+    ISettingFacts IClusterFacts.SettingOverrides => SettingOverrides;
+
+    Shortage? IClusterFacts.Shortage => ResourcePressure.Shortage;
+
+    IEnumerable<ClusterTask> IClusterFacts.MadeUnhealthy => TaskChecks.MadeUnhealthy;
+
     /// <summary>Sends an event to a framework; has no effect if it is not connected.</summary>
     public void Send(Framework framework, Event message)
     {
@@ -389,6 +409,18 @@ internal sealed class Simulator
         effects.AddRange(_effects);
         _effects.Clear();
     }
+
+    bool IClusterFacts.IsMadeUnhealthy(ClusterTask task) => TaskChecks.IsMadeUnhealthy(task);
+
+    Unavailability? IClusterFacts.FindWindow(Agent agent) =>
+        Maintenance.WindowOf(MaintenancePlan.MachineOf(agent));
+
+    bool IClusterFacts.IsInternal(string streamId) => InternalStreams.Contains(streamId);
+
+    bool IClusterFacts.WouldAccept(string line) => Actions.Check([line])[0] is null;
+
+    IReadOnlyList<TaskIdentity> IClusterFacts.Identify(IEnumerable<ClusterTask> tasks) =>
+        TaskIdentities.Describe(tasks, isAction: false);
 
     private void OnAgentChanged(Agent agent) => Observers.OnAgentChanged(agent);
 }

@@ -1,5 +1,4 @@
 using MesosMock.Server.Control;
-using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Testing;
 

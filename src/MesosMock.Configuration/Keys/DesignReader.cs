@@ -1,4 +1,4 @@
-using MesosMock.Simulation.Waits;
+using MesosMock.Simulation.Expressions;
 using static MesosMock.Simulation.Configuration.FrameworkDesign;
 
 namespace MesosMock.Configuration.Keys;
@@ -8,7 +8,7 @@ internal static class DesignReader
 {
     private static readonly OptionType<string?> Condition = OptionTypes.OptionalText(
         HealthyAllowed,
-        text => text.Length == 0 ? null : HealthCondition.FindProblem(text));
+        text => text.Length == 0 ? null : ClusterExpression.FindProblemOfHealthy(text));
 
     private static readonly OptionType<FrameworkKind?> Kinds = Optional(OptionTypes.Choice(
         [.. Enum.GetValues<FrameworkKind>().Select(kind => (TextTypes.WordOf(kind), kind))]));

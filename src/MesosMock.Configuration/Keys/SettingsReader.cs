@@ -1,3 +1,4 @@
+using MesosMock.Simulation.Expressions;
 using System.Net;
 using Microsoft.Extensions.Logging;
 
@@ -152,7 +153,7 @@ internal static class SettingsReader
     private static string? FindIgnoredRuleProblem(string ruleAtFramework)
     {
         var rule = ruleAtFramework.Split('@')[0];
-        return Glob.FindProblem(ruleAtFramework) ?? LintCatalogue.FindProblem(rule);
+        return Glob.FindProblem(ruleAtFramework) ?? LintRuleIds.FindProblem(rule);
     }
 
     private static string? FindTokenProblem(string token)

@@ -193,7 +193,7 @@ internal sealed class TalkWriter
 
         if (row.AwaitsSteady)
         {
-            yield return $"{{ wait = \"{SteadyCondition.Word}\" }},";
+            yield return $"{{ wait = \"{WaitParser.SteadyWord}\" }},";
         }
 
         if (row.Keys is not [])

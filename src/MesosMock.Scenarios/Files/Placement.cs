@@ -29,27 +29,27 @@ internal sealed record Placement(IReadOnlyList<string> Agents, int FromJob)
         _names.Contains(SelectorMatcher.ShortIdOf(agent)) || _names.Contains(agent.Hostname);
 
     /// <summary>Whether further tasks should go to this task's agent.</summary>
-    public bool GathersAt(ClusterTask task, Simulator simulator) => Jobs switch
+    public bool GathersAt(ClusterTask task, Observers observers) => Jobs switch
     {
         null => task.Replica >= FromJob,
-        2 => task.Replica >= FromJob && IsJob(task, simulator),
-        _ => !IsJob(task, simulator),
+        2 => task.Replica >= FromJob && IsJob(task, observers),
+        _ => !IsJob(task, observers),
     };
 
     /// <summary>Whether the tasks of one agent include the two.</summary>
-    public bool HasPair(IReadOnlyList<ClusterTask> tasks, Simulator simulator)
+    public bool HasPair(IReadOnlyList<ClusterTask> tasks, Observers observers)
     {
         if (Jobs is not { } wanted)
         {
             return tasks.Count > 1;
         }
 
-        var jobs = tasks.Count(task => IsJob(task, simulator));
+        var jobs = tasks.Count(task => IsJob(task, observers));
         return jobs >= wanted && tasks.Count - jobs >= 2 - wanted;
     }
 
     // Nothing but its number says of a real task of a new stage that it will end.
-    private bool IsJob(ClusterTask task, Simulator simulator) =>
-        !simulator.Observers.FinishedWork.IsService(task)
-        || (simulator.Options.RunsTasks && Jobs > 0 && task.Replica >= FromJob);
+    private bool IsJob(ClusterTask task, Observers observers) =>
+        !observers.FinishedWork.IsService(task)
+        || (observers.Cluster.Options.RunsTasks && Jobs > 0 && task.Replica >= FromJob);
 }

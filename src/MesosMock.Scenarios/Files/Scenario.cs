@@ -189,7 +189,7 @@ internal sealed record Step(Verb Verb)
         .Concat([Expression, Following, Because])
         .OfType<string>();
 
-    public bool IsOnlySteady => Expression?.Trim() == SteadyCondition.Word;
+    public bool IsOnlySteady => Expression?.Trim() == WaitParser.SteadyWord;
 
     public string Text => $"{Verb.ToString().ToLowerInvariant()} {Operand}";
 

@@ -464,7 +464,7 @@ internal sealed class StepReader(
             return "lint(…) needs the linter, and [lint] enabled is false";
         }
 
-        if (!words.Contains(SteadyCondition.Word))
+        if (!words.Contains(WaitParser.SteadyWord))
         {
             return null;
         }
@@ -474,7 +474,7 @@ internal sealed class StepReader(
             return "steady cannot be used in a never: each do makes it false";
         }
 
-        return LearnAndFindProblem(SteadyCondition.Word);
+        return LearnAndFindProblem(WaitParser.SteadyWord);
     }
 
     private IEnumerable<KeyValuePair<string, string>> ReadCounts(ScenarioTable table)
@@ -555,7 +555,7 @@ internal sealed class StepReader(
     private string? LearnAndFindProblem(string word)
     {
         var isStated = design.Replicas is not null
-            || (design.Healthy is not null && word == SteadyCondition.Word);
+            || (design.Healthy is not null && word == WaitParser.SteadyWord);
         var isLate = _isDisturbed && !_isLearned && !isStated;
         _isLearned = true;
         return isLate

@@ -37,22 +37,22 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>Sets the properties from the framework as it is now.</summary>
     public async Task RefreshAsync(MasterServer server)
     {
-        IsKnown = await server.ReadAsync(cluster => TryRefresh(cluster.Simulator));
+        IsKnown = await server.ReadAsync(cluster => TryRefresh(cluster.Simulator.Observers));
     }
 
-    private bool TryRefresh(Simulator simulator)
+    private bool TryRefresh(Observers observers)
     {
-        if (simulator.FrameworkTable.Known.Find(id) is not { } framework)
+        if (observers.Cluster.FrameworkTable.Known.Find(id) is not { } framework)
         {
             return false;
         }
 
-        var tested = simulator.Observers.ObserveTested();
+        var tested = observers.ObserveTested();
         var areAllJobs = tested.Framework == id
-            && Expectation.Of(simulator.Options.Design, tested.Work).AreAllTasksJobs;
-        ClusterTask[] services = areAllJobs ? [] : [.. ServicesOf(framework, simulator)];
+            && Expectation.Of(observers.Cluster.Options.Design, tested.Work).AreAllTasksJobs;
+        ClusterTask[] services = areAllJobs ? [] : [.. ServicesOf(framework, observers)];
         HasJobs = framework.Tasks.Concat(framework.CompletedTasks)
-            .Any(task => areAllJobs || !simulator.Observers.IsService(task));
+            .Any(task => areAllJobs || !observers.IsService(task));
 
         // A check on this cluster is only about the services.
         var ofServices = Expectation.Of(new(), SeenWork.None with { Services = services.Length });
@@ -60,16 +60,16 @@ internal sealed class LiveFramework(FrameworkId id)
         {
             Seen = new SeenFramework(framework.Info, services.Length, Naming: null)
             {
-                HasProcess = framework.Info.Name == simulator.Observers.Scheduler.Name,
+                HasProcess = framework.Info.Name == observers.Scheduler.Name,
                 HasPods = services.Any(TaskTraits.IsInPod),
                 HasVolumes = services.Any(TaskTraits.HasVolume),
-                HasSpareAgent = SpareAgents.Exist(services, simulator),
+                HasSpareAgent = SpareAgents.Exist(services, observers),
                 HasCustomExecutors = services.Any(TaskTraits.HasCustomExecutor),
                 HasOperations = framework.Metrics.Events(EventType.UpdateOperationStatus) > 0,
-                HasStatedHealth = new StatedHealth(simulator).IsGiven,
-                Sorts = [.. services.Select(task => TaskSorts.Of(task, simulator)).Distinct()],
+                HasStatedHealth = new StatedHealth(observers).IsGiven,
+                Sorts = [.. services.Select(task => TaskSorts.Of(task, observers)).Distinct()],
             },
-            NeedsWork = simulator.Observers.Scheduler.Flags?.Work is not null,
+            NeedsWork = observers.Scheduler.Flags?.Work is not null,
 
             // Tolerate kills if the framework has jobs, which it may kill for its own
             // reasons.
@@ -92,6 +92,6 @@ internal sealed class LiveFramework(FrameworkId id)
         }
     }
 
-    private static IEnumerable<ClusterTask> ServicesOf(Framework framework, Simulator simulator) =>
-        framework.Tasks.Where(Steadiness.IsLive).Where(simulator.Observers.IsService);
+    private static IEnumerable<ClusterTask> ServicesOf(Framework framework, Observers observers) =>
+        framework.Tasks.Where(Steadiness.IsLive).Where(observers.IsService);
 }

@@ -170,7 +170,8 @@ internal sealed class OfferSteering
             (TaskForecast.Living([agent]).Any(IsSteered), !IsWithheld(agent));
 
         bool IsSteered(ClusterTask task) =>
-            task.Framework.Info.Name == _run.Subject.Name && placement.GathersAt(task, Simulator);
+            task.Framework.Info.Name == _run.Subject.Name
+        && placement.GathersAt(task, _run.Cluster.Simulator.Observers);
     }
 
     private bool IsWithheld(Agent agent) => _offered?.Contains(agent.Index) is false;

@@ -22,7 +22,7 @@ internal sealed class ScenarioEnd(ScenarioRun run, WaitSteps waits)
         }
 
         const string Advice = "add an expect, or begin with { wait = \"steady\" }";
-        run.Conclude(Begin(Verb.Expect, SteadyCondition.Word), Verdicts.Broken,
+        run.Conclude(Begin(Verb.Expect, WaitParser.SteadyWord), Verdicts.Broken,
             [$"{Reason}, and the mock does not know the healthy state; {Advice}"], run.NewestDo);
         return [];
     }
@@ -76,7 +76,7 @@ internal sealed class ScenarioEnd(ScenarioRun run, WaitSteps waits)
 
     private IEnumerable<bool> AwaitRecovery(string reason)
     {
-        var step = Begin(Verb.Expect, SteadyCondition.Word);
+        var step = Begin(Verb.Expect, WaitParser.SteadyWord);
         run.BackgroundSteps.Clear();
         run.Notes.Add(reason);
         return waits.Await(step);

@@ -46,7 +46,7 @@ internal sealed class ScenarioRun(
 
     public Cluster Cluster { get; private set; } = null!; // set by BeginTurn
 
-    public WaitFacts Facts => new(Cluster.Count, Cluster.Simulator, Subject);
+    public WaitFacts Facts => WaitFacts.Of(Cluster.Simulator, Subject);
 
     /// <summary>Real time since the scenario began, excluding the time in which the user had paused
     /// the cluster.</summary>
@@ -129,7 +129,7 @@ internal sealed class ScenarioRun(
             _firstEntry = isMockUnused ? 0 : Journal.Last;
             NewestDo = _firstEntry;
             _findingsBefore = cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
-            Subject.Begin(Scenario.Assumptions, cluster.Simulator);
+            Subject.Begin(Scenario.Assumptions, cluster.Simulator.Observers);
             StartEntry = Journal.Last;
             cluster.Simulator.Observers.TimeLimits.AreEnforced =
                 !Scenario.Assumptions.AllowsDebugger;
@@ -256,7 +256,7 @@ internal sealed class ScenarioRun(
             ByHand = ByHand.Describe(),
             SubscribeTime = SubscribeTime,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
-            Wire = WireLog.Read(new JournalCursor(Journal, _firstEntry), Cluster.Simulator, result),
+            Wire = WireLog.Read(new JournalCursor(Journal, _firstEntry), Cluster.Simulator.Observers, result),
         };
         Result = abortReason is null
             ? result.With(StoryComparison.Compare(Scenario, [.. Told], Hits, result.Steps))

@@ -13,16 +13,16 @@ internal static class SpareAgents
     /// Whether the tasks of each agent would fit on the other agents with its attributes. The
     /// framework may have constraints, so tasks fit together only as it was seen to place them.
     /// </summary>
-    public static bool Exist(IEnumerable<ClusterTask> running, Simulator simulator)
+    public static bool Exist(IEnumerable<ClusterTask> running, Observers observers)
     {
         var tasks = running.ToLookup(task => task.Agent);
-        var sorts = running.ToLookup(task => task.Agent, task => TaskSorts.Of(task, simulator));
+        var sorts = running.ToLookup(task => task.Agent, task => TaskSorts.Of(task, observers));
         var homes = sorts.SelectMany(home => home.Distinct(), (home, sort) => (sort, home))
             .ToLookup(pair => pair.sort, pair => pair.home);
         Dictionary<TaskSort, (int CountMax, HashSet<TaskSort> Neighbours)> habits = [];
 
         // The emptiest agents come first, so that the search for places ends early.
-        var alike = simulator.AgentTable.All.Where(agent => agent.IsOfferable)
+        var alike = observers.Cluster.AgentTable.All.Where(agent => agent.IsOfferable)
             .OrderBy(agent => tasks[agent].Count())
             .ToLookup(agent => agent.Info.Attributes);
 

@@ -17,18 +17,18 @@ internal sealed class TaskSorts
 
     /// <summary>A task's category. All tasks of a pod share one, since a master loses a pod only as
     /// a whole.</summary>
-    public static TaskSort Of(ClusterTask task, Simulator simulator)
+    public static TaskSort Of(ClusterTask task, Observers observers)
     {
         var members = task.Group ?? [task];
         return new(
             NamePattern.Of(members[0].Info.Name),
-            IsJob: !members.Any(member => simulator.Observers.IsService(member)),
+            IsJob: !members.Any(member => observers.IsService(member)),
             TaskTraits.IsInPod(task),
             TaskTraits.HasCustomExecutor(task),
             members.Any(TaskTraits.HasVolume));
     }
 
-    public void Observe(IEnumerable<ClusterTask> running, Simulator simulator)
+    public void Observe(IEnumerable<ClusterTask> running, Observers observers)
     {
         var started = running.Where(task => !_running.Contains(task)).ToList();
         if (started is [])
@@ -37,7 +37,7 @@ internal sealed class TaskSorts
         }
 
         _running = [.. running];
-        var sorts = started.Select(task => Of(task, simulator)).Except(_seen).ToList();
+        var sorts = started.Select(task => Of(task, observers)).Except(_seen).ToList();
         _seen.AddRange(sorts.Take(SortsMax - _seen.Count));
     }
 }

@@ -15,7 +15,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     private readonly HashSet<string> _faults = [];
     private readonly TaskSorts _sorts = new();
     private readonly HashSet<TaskSort> _hitSorts = [];
-    private Simulator _simulator = null!; // set by Begin
+    private Observers _observers = null!; // set by Begin
     private TimelineRecorder _recorder = null!; // set by Begin
     private Judge? _judge;
     private HostFacts _facts = HostFacts.Unknown;
@@ -88,7 +88,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     {
         get
         {
-            var lost = _simulator.Observers.RealTime.Standstill - _standstillBefore;
+            var lost = _observers.RealTime.Standstill - _standstillBefore;
             return lost > TimeSpan.Zero ? Doubt.OfSlowComputer(lost) : null;
         }
     }
@@ -102,7 +102,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <summary>Whether the framework owes an answer or a SUBSCRIBE, and does not send it.
     /// </summary>
     public bool IsSilent => (Problem is { Damage: Damage.Dead, IsFinal: false } && Doubt is null)
-        || (Record is { } record && _simulator.Observers.Silences.Find(record) is not null);
+        || (Record is { } record && _observers.Silences.Find(record) is not null);
 
     /// <inheritdoc cref="Recovery.IsOwed"/>
     public bool IsBlamed => Recovery.IsOwed(Problem, Doubt);
@@ -119,7 +119,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
 
     /// <summary>Whether a failure has a planned step that is yet to come.</summary>
     public bool IsFailureUnderWay =>
-        _simulator.Observers.Failures.State.Planned is { At: not null };
+        _observers.Failures.State.Planned is { At: not null };
 
     /// <summary>Whether this scenario has restarted or paused the framework's process.</summary>
     public bool WasStopped { get; private set; }
@@ -173,23 +173,23 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         _judge?.Jobs.DescribeRun(IsDetached ? null : ExitCode) ?? new([], ExitCode);
 
     private Framework? Record =>
-        _judge is null ? null : _simulator.FrameworkTable.Known.Find(_judge.Framework.Id);
+        _judge is null ? null : _observers.Cluster.FrameworkTable.Known.Find(_judge.Framework.Id);
 
-    private IEnumerable<Framework> Clients => _simulator.FrameworkTable.Known
-        .Concat(_simulator.FrameworkTable.Completed).Where(known => known.HasSubscribed);
+    private IEnumerable<Framework> Clients => _observers.Cluster.FrameworkTable.Known
+        .Concat(_observers.Cluster.FrameworkTable.Completed).Where(known => known.HasSubscribed);
 
     private IEnumerable<ClusterTask> Running =>
         Record?.Tasks.Where(task => task.State == TaskState.Running) ?? [];
 
-    private TimeSpan Now => _simulator.Observers.RealTime.Now;
+    private TimeSpan Now => _observers.RealTime.Now;
 
     /// <summary>Called when a scenario begins.</summary>
-    public void Begin(Assumptions assumptions, Simulator simulator)
+    public void Begin(Assumptions assumptions, Observers observers)
     {
         Assumptions = assumptions;
-        _simulator = simulator;
-        _recorder = new TimelineRecorder(simulator.Now);
-        _standstillBefore = simulator.Observers.RealTime.Standstill;
+        _observers = observers;
+        _recorder = new TimelineRecorder(observers.Cluster.Now);
+        _standstillBefore = observers.RealTime.Standstill;
         WasStopped = false;
         _hitSorts.Clear();
         if (assumptions.LearnsAnew)
@@ -217,19 +217,19 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         if (_judge is null && Clients.FirstOrDefault(IsUnderTest) is { } first)
         {
             Info = first.Info;
-            _judge = new Judge(first, Assumptions, _simulator, new HealthHistory());
+            _judge = new Judge(first, Assumptions, _observers, new HealthHistory());
         }
 
         if (!IsDisturbed)
         {
-            _sorts.Observe(Running, _simulator);
+            _sorts.Observe(Running, _observers);
             ObserveRoom();
         }
 
         _cursor.Read(ObserveEntry);
         _recorder.Observe(
-            _simulator,
-            [.. _simulator.FrameworkTable.Known.Where(known => known.Info.Name == Name)],
+            _observers.Cluster,
+            [.. _observers.Cluster.FrameworkTable.Known.Where(known => known.Info.Name == Name)],
             KnownWork);
         var exitCode = ExitCode;
         ObserveExit(exitCode);
@@ -243,7 +243,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         _judge?.Poll(_facts);
 
         // The stories see the same moment, so that they have their verdicts when a step has.
-        _simulator.Observers.Stories.Poll();
+        _observers.Stories.Poll();
         var isDeadByOwnFault = Problem is { Damage: Damage.Dead } && Doubt is null;
         if (!isDeadByOwnFault)
         {
@@ -278,7 +278,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         {
             // The "restart" and "pause" steps are not cluster actions, so the health observer must
             // be told directly.
-            _simulator.Observers.Health?.RestartCounts();
+            _observers.Health?.RestartCounts();
         }
 
         _hasNewWork = line == Step.Work && Problem is null or { Kind: ProblemKind.RecentChange };
@@ -350,12 +350,12 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
     /// <summary>Whether a time limit of a lint rule runs, or may begin with the calls by which the
     /// framework has yet to recover.</summary>
     public bool MayYetBreak(string rule) => !HasExited && _judge?.Framework.Id is { } id
-        && (IsBlamed || _simulator.Observers.Linter?.Find(id)?.IsWaiting(rule) is true);
+        && (IsBlamed || _observers.Linter?.Find(id)?.IsWaiting(rule) is true);
 
     /// <summary>Whether failures were injected after the given journal entry, but none of them had
     /// any effect.</summary>
     public bool IsUntested(long entry) =>
-        !WasStopped && _simulator.Observers.Failures.State.HasOnlyMissed(entry);
+        !WasStopped && _observers.Failures.State.HasOnlyMissed(entry);
 
     /// <returns>Null if the mock has not stalled.</returns>
     public Circumstances? FindStall()
@@ -365,7 +365,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
             return null;
         }
 
-        var lint = _simulator.Observers.Linter?.View ?? LintView.Off;
+        var lint = _observers.Linter?.View ?? LintView.Off;
         return new()
         {
             Disturbance = doubt,
@@ -482,7 +482,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         return withTasks.Concat(withOperations.Where(agent => !agent.IsReachable)).FirstOrDefault();
     }
 
-    private TaskSort SortOf(ClusterTask task) => TaskSorts.Of(task, _simulator);
+    private TaskSort SortOf(ClusterTask task) => TaskSorts.Of(task, _observers);
 
     private string? LearnReplicas()
     {
@@ -497,7 +497,7 @@ internal sealed class TestedFramework(IScenarioHost host, IClusterJournal journa
         if (Assumptions.SeeksSpareAgent && Running.Count() > _runningMax)
         {
             _runningMax = Running.Count();
-            _hasSpareAgent = SpareAgents.Exist(Running, _simulator);
+            _hasSpareAgent = SpareAgents.Exist(Running, _observers);
         }
     }
 

@@ -32,18 +32,18 @@ internal sealed class TimelineRecorder(Instant start)
 
     /// <summary>Records the current states for the timeline after a turn of the cluster's
     /// loop.</summary>
-    /// <param name="simulator">The cluster.</param>
+    /// <param name="cluster">The cluster.</param>
     /// <param name="frameworks">The framework under test, and other frameworks with the same
     /// name.</param>
     /// <param name="known">Maps a task to its piece of work.</param>
-    public void Observe(Simulator simulator, IReadOnlyList<Framework> frameworks, KnownWork? known)
+    public void Observe(IClusterFacts cluster, IReadOnlyList<Framework> frameworks, KnownWork? known)
     {
-        _now = (simulator.Now - start).TotalSeconds;
+        _now = (cluster.Now - start).TotalSeconds;
         var isConnected = frameworks.Any(framework => framework.CanAnswer);
         var phase = isConnected ? Phase.Well : Phase.Away;
         var state = isConnected ? LaneStates.Connected : LaneStates.Disconnected;
         SetState(_stream, phase, state);
-        foreach (var agent in simulator.AgentTable.All)
+        foreach (var agent in cluster.AgentTable.All)
         {
             ObserveAgent(agent);
         }

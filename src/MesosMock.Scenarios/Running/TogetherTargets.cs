@@ -16,6 +16,7 @@ internal sealed class TogetherTargets
     private readonly Step _step;
     private readonly Together _wanted;
     private readonly Simulator _simulator;
+    private readonly Observers _observers;
     private readonly IReadOnlyList<Selector> _selectors;
     private readonly ILookup<Agent, ClusterTask> _live;
     private readonly List<Target> _further = [];
@@ -34,6 +35,7 @@ internal sealed class TogetherTargets
         _step = step;
         _wanted = step.Together!; // only such a step has these targets
         _simulator = run.Cluster.Simulator;
+        _observers = run.Cluster.Simulator.Observers;
         _selectors = AgentFailureLines.SelectorsOf(action);
         _live = TaskForecast.Living(_simulator.AgentTable.All)
             .Where(task => task.Framework.Info.Name == run.Subject.Name)
@@ -61,7 +63,7 @@ internal sealed class TogetherTargets
     public bool NamesJob => _selectors.Any(one => one.Find(TargetField.ElseJob) is not null);
 
     public bool IsOfJobs => NamesJob || _step.Placement is { Jobs: > 0 }
-        || !_tasks.All(_simulator.Observers.FinishedWork.IsService);
+        || !_tasks.All(_observers.FinishedWork.IsService);
 
     /// <summary>The agents that fail; none if only tasks do.</summary>
     public IReadOnlyCollection<Agent> Agents => _action.EndsTasks ? [] : _agents;
@@ -252,7 +254,7 @@ internal sealed class TogetherTargets
     /// </summary>
     private IEnumerable<ClusterTask> FindSimilar()
     {
-        var work = _simulator.Observers.FinishedWork;
+        var work = _observers.FinishedWork;
         var patterns = _tasks.Select(task => NamePattern.Of(task.Info.Name)).ToHashSet();
         var takesJobs = IsOfJobs;
 
@@ -318,7 +320,7 @@ internal sealed class TogetherTargets
     /// its story had.</summary>
     private Harm HarmOf(IEnumerable<ClusterTask> tasks, IEnumerable<Agent> agents)
     {
-        var work = _simulator.Observers.FinishedWork;
+        var work = _observers.FinishedWork;
         var count = NamesJob ? tasks.Count() : tasks.Count(work.IsService);
         return new(count, _action.EndsTasks ? 0 : agents.Count());
     }
@@ -365,7 +367,7 @@ internal sealed class TogetherTargets
     }
 
     private bool IsPair(IEnumerable<ClusterTask> ofOneAgent) =>
-        _step.Placement?.HasPair([.. ofOneAgent], _simulator) ?? ofOneAgent.Count() > 1;
+        _step.Placement?.HasPair([.. ofOneAgent], _observers) ?? ofOneAgent.Count() > 1;
 
     private void Add(List<Target> targets)
     {

@@ -16,7 +16,7 @@ internal sealed class Watch(
     // The conditions on steady and on the framework's process, which cannot change once the
     // framework has exited.
     private static readonly string[] SettledByExit =
-        [SteadyCondition.Word, ProcessCondition.Word];
+        [WaitParser.SteadyWord, ProcessCondition.Word];
 
     private readonly JournalCursor _cursor = new(journal, since);
 
@@ -131,7 +131,7 @@ internal sealed class Watch(
     public TimeSpan Start(ScenarioRun run)
     {
         var isJudged = IsOnlySteady && run.Subject.MayBeJudged;
-        _ownPolls = isJudged ? null : new PollSource(run.Cluster.Simulator);
+        _ownPolls = isJudged ? null : new PollSource(run.Cluster.Simulator.Observers);
         return FindNow(run);
     }
 
@@ -192,7 +192,7 @@ internal sealed class Watch(
         ConcludeUnmet(decision, question.Limits, isDecidedByExit, run);
         if (decision.LintError is null && MayLackOffers())
         {
-            var notes = LaunchReasons.Summarize(run.Cluster.Simulator);
+            var notes = LaunchReasons.Summarize(run.Cluster.Simulator.Observers);
             Details = [.. Details, .. notes.Select(note => $"offers: {note.FullText}")];
         }
 

@@ -34,7 +34,7 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
     /// empty.</summary>
     public string LastFault { get; init; } = "";
 
-    public static WireLog Read(JournalCursor cursor, Simulator simulator, ScenarioResult result)
+    public static WireLog Read(JournalCursor cursor, Observers observers, ScenarioResult result)
     {
         var name = result.Framework.Name;
         var entries = new List<JournalEntry>();
@@ -52,11 +52,11 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
             }
         });
 
-        var start = simulator.Now + TimeSpan.FromSeconds(-result.Timeline.Seconds);
+        var start = observers.Cluster.Now + TimeSpan.FromSeconds(-result.Timeline.Seconds);
         return new([.. entries.TakeLast(EntriesMax)], start)
         {
             LastFault = lastFault,
-            OwnObstacle = FindOwnObstacle(simulator, name),
+            OwnObstacle = FindOwnObstacle(observers, name),
         };
     }
 
@@ -79,9 +79,9 @@ internal sealed record WireLog(IReadOnlyList<JournalEntry> Entries, Instant Star
         _ => false,
     };
 
-    private static NoOfferCause? FindOwnObstacle(Simulator simulator, string? name)
+    private static NoOfferCause? FindOwnObstacle(Observers observers, string? name)
     {
-        var reasons = new OfferReasons(simulator);
+        var reasons = observers.ExplainOffers();
         var causes = reasons.Frameworks
             .Where(framework => framework.Info.Name == name)
             .SelectMany(framework => reasons.Of(framework, OfferReasons.WatchedPairsMax))

@@ -24,7 +24,7 @@ internal sealed class HistoryHandlers(EndpointServices services)
 
         // Leave the socket's thread, which writing a long list would block.
         await Task.Yield();
-        var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Simulator, selector));
+        var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Simulator.Observers, selector));
         var hidesSecrets = tasks is not [] && !services.IsOwner(context);
         return ControlAnswer.Create(
             json => json.WriteObjects("tasks", tasks, task => Write(task, hidesSecrets, json)));
@@ -61,12 +61,13 @@ internal sealed class HistoryHandlers(EndpointServices services)
         bool IsWanted(string name) => type.Matches(name, ignoreCase: true);
     }
 
-    private static TaskView[] Find(Simulator simulator, Selector selector)
+    private static TaskView[] Find(Observers observers, Selector selector)
     {
-        var frameworks = simulator.FrameworkTable.Completed.Concat(simulator.FrameworkTable.Known);
+        var table = observers.Cluster.FrameworkTable;
+        var frameworks = table.Completed.Concat(table.Known);
         var listed = frameworks.SelectMany(
             owner => owner.CompletedTasks.Concat(owner.UnreachableTasks).Concat(owner.Tasks));
-        var launched = simulator.Observers.History?.Tasks ?? [];
+        var launched = observers.History?.Tasks ?? [];
         var ended = launched.Where(task => task.State.IsTerminal());
         var tasks = ended.Union(listed).Where(selector.Matches);
         return [.. tasks.OrderBy(task => task.LaunchedAt.Ticks).Select(task => task.View)];

@@ -67,7 +67,7 @@ internal sealed class LintHandlers(EndpointServices services)
         }
 
         var rule = new Glob(query["rule"] ?? "*");
-        if (LintCatalogue.FindProblem(rule.Text) is { } problem)
+        if (LintRuleIds.FindProblem(rule.Text) is { } problem)
         {
             return problem;
         }

@@ -113,7 +113,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
 
     private async Task SkipIdleTimeAsync(Task until)
     {
-        var idle = await services.Loop.ReadAsync(static cluster => new IdleTime(cluster.Simulator));
+        var idle = await services.Loop.ReadAsync(static cluster => new IdleTime(cluster.Simulator.Observers));
         while (!until.IsCompleted)
         {
             if (await services.Loop.ReadAsync(_ => idle.Track()) is { } span)
@@ -180,7 +180,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
             return (HasRecovered: true, WaitAnswers.Held(await wait.Met, steady.Judgement, []));
         }
 
-        var expected = question.PrecedesAction ? "steady before the action" : SteadyCondition.Word;
+        var expected = question.PrecedesAction ? "steady before the action" : WaitParser.SteadyWord;
         var failed = new FailedExpectation(
             $"within {question.Timeout?.TotalSeconds:0.###} s",
             expected,

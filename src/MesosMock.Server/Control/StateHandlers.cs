@@ -77,7 +77,7 @@ internal sealed class StateHandlers(EndpointServices services)
         var reasons = parts.Contains(StateWriter.NoOffers) ? await FindReasonsAsync(parts) : [];
         var notes = overview is null
             ? []
-            : await services.Loop.ReadAsync(cluster => LaunchReasons.Summarize(cluster.Simulator));
+            : await services.Loop.ReadAsync(cluster => LaunchReasons.Summarize(cluster.Simulator.Observers));
         var timeline = overview is null
             ? null
             : await services.Loop.ReadAsync(
@@ -122,7 +122,7 @@ internal sealed class StateHandlers(EndpointServices services)
     {
         var pairsMax = parts is [_] ? OfferReasons.PairsMax : OfferReasons.WatchedPairsMax;
         return services.Loop.ReadAsync(
-            cluster => new OfferReasons(cluster.Simulator)
+            cluster => cluster.Simulator.Observers.ExplainOffers()
                 .OfAllFrameworks(pairsMax));
     }
 

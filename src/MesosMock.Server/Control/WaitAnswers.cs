@@ -179,7 +179,7 @@ internal sealed class WaitAnswers(EndpointServices services)
         }
 
         var notes = await services.Loop.ReadAsync(
-            static cluster => LaunchReasons.Summarize(cluster.Simulator));
+            static cluster => LaunchReasons.Summarize(cluster.Simulator.Observers));
         return [.. notes.Select(note => note.FullText)];
     }
 

@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Stories;
 using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Logging;

@@ -90,7 +90,7 @@ internal sealed class PendingWaits(JournalStore journal)
                 }
 
                 wait.ObserveEarlierFindings(cluster);
-                if (wait.Expression.IsMet(cluster))
+                if (wait.Expression.IsMet(cluster.Simulator.Observers))
                 {
                     wait.Complete(journal.Last);
                 }

@@ -1,5 +1,4 @@
 using System.Net;
-using MesosMock.Simulation.Stories;
 
 namespace MesosMock.Server.Processes;
 

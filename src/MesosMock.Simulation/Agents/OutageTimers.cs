@@ -8,8 +8,8 @@ namespace MesosMock.Simulation.Agents;
 internal static class OutageTimers
 {
     /// <summary>When the first outage timer fires; null if none is set.</summary>
-    public static Instant? FindNext(Simulator simulator) =>
-        simulator.AgentTable.All.SelectMany(TimersOf).Min(timer => (Instant?)timer.Due);
+    public static Instant? FindNext(IClusterFacts cluster) =>
+        cluster.AgentTable.All.SelectMany(TimersOf).Min(timer => (Instant?)timer.Due);
 
     /// <summary>Makes the first outage timer fire now, and the others earlier by the same
     /// time.</summary>

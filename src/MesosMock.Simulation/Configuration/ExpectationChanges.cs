@@ -104,7 +104,7 @@ internal sealed record ExpectationKey(
     Func<FrameworkDesign, string, FrameworkDesign> Write)
 {
     private static readonly TextType<string?> Condition = TextTypes
-        .Text(FrameworkDesign.HealthyAllowed, HealthCondition.FindProblem)
+        .Text(FrameworkDesign.HealthyAllowed, ClusterExpression.FindProblemOfHealthy)
         .Or(FrameworkDesign.Unstated, text => text);
 
     public static IReadOnlyList<ExpectationKey> All { get; } =

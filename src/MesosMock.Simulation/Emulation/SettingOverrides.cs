@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Emulation;
 /// are kept; each new one is compared with the settings of its time. This class alone decides
 /// whether and how often a ratio hits services, wherever the ratio was set.
 /// </summary>
-internal sealed class SettingOverrides(Simulator simulator)
+internal sealed class SettingOverrides(Simulator simulator) : ISettingFacts
 {
     private EmulationValues _configured = EmulationValues.Of(simulator.Options);
     private readonly List<ServiceDraws> _serviceDraws = [];

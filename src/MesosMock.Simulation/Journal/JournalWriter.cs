@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Journal;
 
 /// <summary>Numbers the simulator's inputs and outputs, and links each entry to its cause. Without
 /// a journal it only counts actions.</summary>
-internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
+internal sealed class JournalWriter(Simulator simulator, IJournal? journal) : IJournalFacts
 {
     private const long NoCause = 0;
 
@@ -22,6 +22,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal)
 
     /// <summary>The sequence number of the newest journal entry.</summary>
     public long Last { get; private set; }
+
+    public long CurrentCause => simulator.Timers.Cause;
 
     public TaskNames TaskNames { get; } = new();
 

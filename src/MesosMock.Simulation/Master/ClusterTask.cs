@@ -313,8 +313,8 @@ internal sealed class ClusterTask
 
     /// <summary>Whether the mock lets the task run until it is killed. A real task may still finish
     /// by itself.</summary>
-    public bool KeepsRunning(Simulator simulator) => IsKnownAsService
-        || RunTimes.KeepsRunning(Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState);
+    public bool KeepsRunning(IClusterFacts cluster) => IsKnownAsService
+        || RunTimes.KeepsRunning(Plan?.RunFor ?? cluster.Ratios.DelayTaskNextState);
 
     public void ReplaceInfo(TaskInfo info) => Set(ref _info, info);
 
@@ -364,6 +364,9 @@ internal static class TaskStates
     ];
 
     public static bool IsTerminal(this TaskState state) => Terminal.AsSpan().Contains(state);
+
+    public static bool IsLive(this TaskState state) =>
+        state is TaskState.Staging or TaskState.Starting or TaskState.Running or TaskState.Killing;
 
     public static bool IsFailure(this TaskState state) => state is not (TaskState.Staging
         or TaskState.Starting or TaskState.Running or TaskState.Killing or TaskState.Finished);

@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Master;
 /// agents by name until they re-register, and the frameworks on re-registered agents
 /// (src/master/master.cpp, Master::recover, _recover and recoverFramework).
 /// </summary>
-internal sealed class LeaderElection(Simulator simulator)
+internal sealed class LeaderElection(Simulator simulator) : IMasterFacts
 {
     // The agents that a new master waits for. Those that re-registered or are gone are removed when
     // the queue is read.
@@ -39,7 +39,9 @@ internal sealed class LeaderElection(Simulator simulator)
     public bool IsRecovering { get; private set; }
 
     /// <summary>Whether a master leads and accepts calls.</summary>
-    public bool HasLeader => !IsRecovering && Group.OutagesOfElection == 0;
+    public bool HasLeader => !IsRecovering && !IsElectionBlocked;
+
+    public bool IsElectionBlocked => Group.OutagesOfElection > 0;
 
     public WaitingCalls WaitingCalls { get; } = new();
 

@@ -141,8 +141,8 @@ internal sealed record RefusedLaunch(TaskId Task, string Message, FrameworkId Fr
 
     /// <summary>Whether the refused launch is recent, or the framework has launched nothing
     /// since.</summary>
-    public bool IsCurrent(Simulator simulator) =>
-        simulator.Now - At < ShownAtLeast * simulator.Clock.Speed
-        || (simulator.FrameworkTable.Known.Find(Framework) is { IsConnected: true } framework
+    public bool IsCurrent(IClusterFacts cluster) =>
+        cluster.Now - At < ShownAtLeast * cluster.Clock.Speed
+        || (cluster.FrameworkTable.Known.Find(Framework) is { IsConnected: true } framework
             && framework.Launches == LaunchesBefore);
 }

@@ -4,7 +4,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Simulation.Master;
 
 /// <summary>The outstanding offers and inverse offers. Each is removed exactly once.</summary>
-internal sealed class OfferTable(Simulator simulator)
+internal sealed class OfferTable(Simulator simulator) : IOfferFacts
 {
     private readonly Dictionary<long, Offer> _offers = [];
     private readonly Dictionary<long, InverseOffer> _inverseOffers = [];
@@ -12,6 +12,8 @@ internal sealed class OfferTable(Simulator simulator)
     public int Count => _offers.Count;
 
     public OfferHistory History { get; } = new();
+
+    IdGenerator IOfferFacts.Ids => simulator.Ids;
 
     public Offer Add(RoleSubscription subscription, Agent agent, ResourceSet resources)
     {
@@ -96,6 +98,15 @@ internal sealed class OfferTable(Simulator simulator)
         OnChanged(offer.Framework, offer.Agent);
         simulator.Timers.Cancel(offer.Timeout);
     }
+
+    ResourceSet IOfferFacts.FreeOf(Agent agent) => simulator.Allocator.FreeOf(agent);
+
+    NoOfferCause? IOfferFacts.FindCause(RoleSubscription role, Agent agent) =>
+        simulator.Allocator.FindCause(role, agent);
+
+    OfferReasons IOfferFacts.Explain(
+        Func<Framework, IEnumerable<FrameworkRefusal>> findRefusals) =>
+        new(simulator, findRefusals);
 
     private sealed class OfferTimeout(Offer offer) : Timer
     {

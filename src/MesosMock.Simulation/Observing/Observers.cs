@@ -11,7 +11,6 @@ namespace MesosMock.Simulation;
 /// </summary>
 internal sealed class Observers
 {
-    private readonly Simulator _simulator;
     private readonly RelatedActions _related;
     private readonly Judges _judges;
 
@@ -21,27 +20,29 @@ internal sealed class Observers
     // The journal entry of the command that is being applied.
     private long _commandEntry;
 
-    public Observers(Simulator simulator)
+    public Observers(IClusterFacts cluster)
     {
-        _simulator = simulator;
-        RealTime = new RealTime(simulator);
-        Pauses = new PollPauses(simulator);
-        TimeLimits = new TimeLimits(simulator);
+        Cluster = cluster;
+        RealTime = new RealTime(this);
+        Pauses = new PollPauses(Cluster);
+        TimeLimits = new TimeLimits(this);
 
-        FinishedWork = new FinishedWork(simulator);
-        Jobs = new JobAccounts(simulator);
-        _judges = new Judges(simulator);
-        Silences = new Silences(simulator, _judges);
-        Scheduler = new SchedulerWatch(simulator, _judges);
-        Takeover = new Takeover(simulator);
-        ManualStops = new ManualStops(simulator, _judges);
-        DebuggerStops = new DebuggerStops(simulator, _judges);
-        Stories = new StoryRecorder(simulator, _judges);
-        _related = new RelatedActions(simulator, Stories.Drafts);
+        FinishedWork = new FinishedWork(Cluster);
+        Jobs = new JobAccounts(this);
+        _judges = new Judges(this);
+        Silences = new Silences(this, _judges);
+        Scheduler = new SchedulerWatch(this, _judges);
+        Takeover = new Takeover(this);
+        ManualStops = new ManualStops(this, _judges);
+        DebuggerStops = new DebuggerStops(this, _judges);
+        Stories = new StoryRecorder(this, _judges);
+        _related = new RelatedActions(this, Stories.Drafts);
         Awaited = _judges.Awaited;
-        Timeline = simulator.Journal.IsKept ? new TimelineHistory(simulator, Stories) : null;
-        Health = HealthCondition.Of(simulator, earlier: null);
+        Timeline = cluster.Journal.IsKept ? new TimelineHistory(this, Stories) : null;
+        Health = HealthCondition.Of(Cluster, earlier: null);
     }
+
+    public IClusterFacts Cluster { get; }
 
     /// <summary>The linter; null if it is off.</summary>
     public Linter? Linter { get; set; }
@@ -115,6 +116,11 @@ internal sealed class Observers
     /// <returns>Null if the linter is off, or does not watch the framework.</returns>
     public SeenRefusals? FindRefusals(Framework framework) => Linter?.Find(framework.Id)?.Refusals;
 
+    public IEnumerable<FrameworkRefusal> FindLatestRefusals(Framework framework) =>
+        FindRefusals(framework)?.Latest ?? [];
+
+    public OfferReasons ExplainOffers() => Cluster.Offers.Explain(FindLatestRefusals);
+
     /// <summary>Shortens the time that a framework has left, if the linter will fail it sooner.
     /// </summary>
     /// <param name="timeLeft">The time; null if no limit runs.</param>
@@ -136,7 +142,7 @@ internal sealed class Observers
     /// newest entry.</summary>
     public void OnCommand(Command command)
     {
-        _commandEntry = _simulator.Journal.Last;
+        _commandEntry = Cluster.Journal.Last;
         TimeLimits.BeforeChange();
         Linter?.Turn.Begin(command);
         History?.OnCommand(command);
@@ -222,7 +228,7 @@ internal sealed class Observers
     public void OnTurnEnded()
     {
         Silences.Update();
-        ManualStops.NoticeEndOfProcess(_simulator.Journal.Last);
+        ManualStops.NoticeEndOfProcess(Cluster.Journal.Last);
         DebuggerStops.Update();
         Stories.EndTurn();
         Awaited.OnTurnEnded();
@@ -260,7 +266,7 @@ internal sealed class Observers
             : [];
 
         // Without a journal there are no stories, which would tell when the action takes effect.
-        if (result is not null && action.Action.Info.HasStory && !_simulator.Journal.IsKept)
+        if (result is not null && action.Action.Info.HasStory && !Cluster.Journal.IsKept)
         {
             RestartWaits();
         }
@@ -296,19 +302,19 @@ internal sealed class Observers
         History?.OnLaunch(task);
         FinishedWork.OnLaunch(task);
         Jobs.OnLaunch(task);
-        ServicesOf(task.Framework).OnLaunch(task, _simulator);
+        ServicesOf(task.Framework).OnLaunch(task, this);
     }
 
     /// <summary>A framework has sent a KILL for a task that the master tracks.</summary>
     public void OnKillAsked(ClusterTask task) =>
-        ServicesOf(task.Framework).OnKill(task, _simulator);
+        ServicesOf(task.Framework).OnKill(task, this);
 
     /// <summary>The master has listed a task, or has changed its state.</summary>
     public void OnTaskChanged(ClusterTask task)
     {
         FinishedWork.OnTaskChanged(task);
         Jobs.OnState(task, task.State);
-        ServicesOf(task.Framework).OnChanged(task, _simulator);
+        ServicesOf(task.Framework).OnChanged(task, this);
         Timeline?.OnTaskChanged(task);
         _judges.Lines.OnTaskChanged(task);
         if (task.State is TaskState.Running or TaskState.Finished)
@@ -344,7 +350,7 @@ internal sealed class Observers
     /// <summary>The user has changed what the mock expects, or how long tasks run.</summary>
     public void OnExpectationChanged()
     {
-        Health = HealthCondition.Of(_simulator, Health);
+        Health = HealthCondition.Of(Cluster, Health);
         if (TimeLimits.AreOff)
         {
             Linter?.WithdrawFindingsOfSilences();
@@ -358,7 +364,7 @@ internal sealed class Observers
     public void OnTaskUnknown(ClusterTask task)
     {
         Jobs.OnState(task, TaskState.Unknown);
-        ServicesOf(task.Framework).OnOver(task, _simulator);
+        ServicesOf(task.Framework).OnOver(task, this);
         Timeline?.OnTaskUnknown(task);
     }
 
@@ -370,13 +376,13 @@ internal sealed class Observers
         var isRestarting = agent.Outage is { Kind: AgentOutageKind.Restarting };
         foreach (var task in isRestarting ? agent.Tasks : [])
         {
-            ServicesOf(task.Framework).OnAgentRestart(_simulator.Now);
+            ServicesOf(task.Framework).OnAgentRestart(Cluster.Now);
         }
 
         // A new master does not know the tasks of an awaited agent, so their state never changes.
         foreach (var task in agent.Status == AgentStatus.Gone ? agent.Tasks : [])
         {
-            ServicesOf(task.Framework).OnOver(task, _simulator);
+            ServicesOf(task.Framework).OnOver(task, this);
         }
     }
 
@@ -424,5 +430,5 @@ internal sealed class Observers
     /// <summary>Reports that an event stream stays open at a master that is no longer the
     /// leader.</summary>
     public void OnStreamDeposed(string streamId) =>
-        Linter?.OnEnded(streamId, _simulator.Journal.Last, isByClient: false);
+        Linter?.OnEnded(streamId, Cluster.Journal.Last, isByClient: false);
 }

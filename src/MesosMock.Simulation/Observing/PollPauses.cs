@@ -2,7 +2,7 @@ namespace MesosMock.Simulation;
 
 /// <summary>How long judges, scenarios and waits rest between two polls. A poll reads every task,
 /// and no call of a framework is answered meanwhile.</summary>
-internal sealed class PollPauses(Simulator simulator)
+internal sealed class PollPauses(IClusterFacts cluster)
 {
     /// <summary>A judge's poll costs about two microseconds per task, or 1 % of this.</summary>
     public static readonly TimeSpan PerTask = TimeSpan.FromMicroseconds(200);
@@ -20,7 +20,7 @@ internal sealed class PollPauses(Simulator simulator)
     {
         get
         {
-            var frameworks = simulator.FrameworkTable.Known;
+            var frameworks = cluster.FrameworkTable.Known;
             var tasks = frameworks.Sum(framework => framework.Tasks.Count
                 + framework.UnreachableTasks.Count + framework.CompletedTasks.Count);
             return frameworks.Count + tasks;
@@ -40,5 +40,5 @@ internal sealed class PollPauses(Simulator simulator)
     public TimeSpan OfConditions =>
         IsClusterLarge ? Durations.Min(PerTask * LiveTasks / ConditionFactor, Max) : TimeSpan.Zero;
 
-    private int LiveTasks => simulator.FrameworkTable.Known.Sum(framework => framework.Tasks.Count);
+    private int LiveTasks => cluster.FrameworkTable.Known.Sum(framework => framework.Tasks.Count);
 }

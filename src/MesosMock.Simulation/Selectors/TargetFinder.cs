@@ -55,6 +55,10 @@ internal sealed class TargetFinder(Simulator simulator, bool seesAwaitedTasks)
             && !(selector.HasOrder && (task.IsReplaced || task.HasForcedEnd));
     }
 
+    /// <summary>How many targets a selector of one kind matches.</summary>
+    public int Count(Selector selector) =>
+        Find(selector.Kind, selector).Count + CountLeftBehind(selector);
+
     /// <summary>Whether an agent has a live task that a selector matches.</summary>
     public static bool RunsAny(Agent agent, Selector selector) => agent.Tasks.Any(
         task => !task.IsReplaced && !task.State.IsTerminal() && selector.Matches(task));

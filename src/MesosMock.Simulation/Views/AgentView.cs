@@ -172,7 +172,7 @@ internal sealed partial class AgentView : HolderView
 
         // Nobody has heard of the end of a task whose host went down while a new master waits.
         var agent = task.Agent;
-        var wasLive = Steadiness.IsLive(task);
+        var wasLive = task.State.IsLive();
         if (task.Stage == TaskStage.Ended)
         {
             return wasLive && agent is { Status: AgentStatus.Awaited, IsOutOfContact: true };

@@ -62,7 +62,7 @@ internal sealed class BenchCluster
     public void Turn(TimeSpan time, WaitExpression? wait)
     {
         Advance(time);
-        _ = wait?.IsMet(_cluster);
+        _ = wait?.IsMet(_cluster.Simulator.Observers);
     }
 
     public void Act(string line) => Apply(new Command.Act(line));

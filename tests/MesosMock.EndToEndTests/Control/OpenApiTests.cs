@@ -213,7 +213,7 @@ public sealed class OpenApiTests : IDisposable
     [InlineData("GradeCheckState", typeof(CheckState))]
     [InlineData("JournalKind", typeof(JournalKind))]
     [InlineData("ParameterType", typeof(ParameterType))]
-    [InlineData("Severity", typeof(Simulation.Lint.Severity))]
+    [InlineData("Severity", typeof(Severity))]
     [InlineData("TargetKind", typeof(TargetKind))]
     [InlineData("TaskState", typeof(Protocol.V1.TaskState))]
     [InlineData("UndoKind", typeof(UndoKind))]

@@ -162,7 +162,7 @@ public sealed class LintTests
             Subscriber.Json,
             framework.StreamIdHeader);
 
-        await master.Clock.EndDelayAsync(Simulation.Lint.SeenRequest.Unanswered.Limit);
+        await master.Clock.EndDelayAsync(SeenRequest.Unanswered.Limit);
 
         await master.Control.WaitAsync("lint(hint)");
         Assert.Equal(["CALL-NO-TIMEOUT"], await RulesAsync(master.Control));

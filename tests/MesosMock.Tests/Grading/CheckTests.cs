@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Lint;
 using static MesosMock.Tests.Grading.SimulatedGrade;
 
 namespace MesosMock.Tests.Grading;

@@ -117,7 +117,7 @@ public sealed class JudgeRuleTests
         Array.ForEach(linesBefore, line => run.Act(line, 0));
         run.Act("agents partition agent({agent})", 0);
 
-        var idle = new IdleTime(run.Cluster.Simulator);
+        var idle = new IdleTime(run.Cluster.Simulator.Observers);
         for (var i = 0; i < 120; i++)
         {
             run.Wait(0.25);

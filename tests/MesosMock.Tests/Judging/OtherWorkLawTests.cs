@@ -83,7 +83,7 @@ public sealed class OtherWorkLawTests
             $"fail 0; launch db@3=sql; {script}; wait 5");
 
         Assert.True(WaitExpression.TryParse($"missing(task(*)) == {missing}", out var wait, out _));
-        Assert.True(wait?.IsMet(run.Hand.Cluster));
+        Assert.True(wait?.IsMet(run.Hand.Cluster.Simulator.Observers));
     }
 
     [Fact]

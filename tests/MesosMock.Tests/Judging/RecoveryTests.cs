@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Judging;

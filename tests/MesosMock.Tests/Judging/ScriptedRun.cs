@@ -74,7 +74,7 @@ internal sealed class ScriptedRun
     /// <summary>Lets a judge of the test's own take the present tasks as its baseline.</summary>
     public Judge BeginJudge(JudgeSettings settings, ExpectedWork? earlier = null)
     {
-        var judge = new Judge(Framework, settings, Simulator, new HealthHistory());
+        var judge = new Judge(Framework, settings, Simulator.Observers, new HealthHistory());
         judge.AssumeBaseline(learnsWork: true, earlier);
         return judge;
     }

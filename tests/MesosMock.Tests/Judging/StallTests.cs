@@ -69,7 +69,7 @@ public sealed class StallTests
         run.Runner.StarvedUntil = TimeSpan.FromMinutes(1);
         var steady = WaitExpression.Of(new() { OwnTimeout = TimeSpan.FromSeconds(10) });
 
-        while (!steady.IsMet(run.Cluster) && run.Runner.Now < TimeSpan.FromSeconds(10))
+        while (!steady.IsMet(run.Cluster.Simulator.Observers) && run.Runner.Now < TimeSpan.FromSeconds(10))
         {
             run.Runner.Wait(0.25);
         }

@@ -234,7 +234,7 @@ public sealed class StatedHealthTests
 
         for (var second = 0; second <= 60; second++)
         {
-            Assert.False(steady.IsMet(run.Cluster));
+            Assert.False(steady.IsMet(run.Cluster.Simulator.Observers));
             run.Wait(1);
         }
 

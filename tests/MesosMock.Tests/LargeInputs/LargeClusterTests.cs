@@ -188,7 +188,7 @@ public sealed class LargeClusterTests
             var used = Enumerable.Range(agents + 1, agents).Select(world.Cluster.AgentId);
             Fill(world, used.ToHashSet().Contains);
             return () => Assert.True(
-                SpareAgents.Exist(world.Framework.Record.Tasks, world.Cluster.Simulator));
+                SpareAgents.Exist(world.Framework.Record.Tasks, world.Cluster.Simulator.Observers));
         });
 
         Assert.Null(excess);

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text.Json.Nodes;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Transcripts;
 
 namespace MesosMock.Tests.Lint;

@@ -41,7 +41,7 @@ public sealed class RandomOfferReasonTests
             {
                 asked.Step();
                 asked.Cluster.Cluster.ViewForConsole(asked.Cluster.AgentId(0).Value);
-                new OfferReasons(asked.Cluster.Simulator).OfAllFrameworks();
+                asked.Cluster.Simulator.Observers.ExplainOffers().OfAllFrameworks();
                 plain.Step();
             }
 
@@ -55,7 +55,7 @@ public sealed class RandomOfferReasonTests
 
     private static IEnumerable<NoOfferCause> Compare(Simulator simulator, string place)
     {
-        var reasons = new OfferReasons(simulator);
+        var reasons = simulator.Observers.ExplainOffers();
         var pairs = (
             from framework in simulator.FrameworkTable.Known
             from role in framework.Roles

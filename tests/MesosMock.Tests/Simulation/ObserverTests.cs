@@ -51,7 +51,7 @@ public sealed class ObserverTests
 
         public override void AfterStep()
         {
-            _steady.IsMet(World.Cluster);
+            _steady.IsMet(World.Cluster.Simulator.Observers);
             View = World.Cluster.View;
         }
     }

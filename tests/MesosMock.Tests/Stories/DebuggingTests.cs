@@ -1,4 +1,3 @@
-using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Lint;
 

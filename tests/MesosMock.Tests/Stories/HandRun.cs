@@ -60,8 +60,8 @@ internal sealed class HandRun
     public Judgement Ask(SteadyQuestion question, bool skips = false)
     {
         var steady = WaitExpression.Of(question);
-        var idle = skips ? new IdleTime(Cluster.Simulator) : null;
-        while (!steady.IsMet(Cluster) && !steady.HasFailed)
+        var idle = skips ? new IdleTime(Cluster.Simulator.Observers) : null;
+        while (!steady.IsMet(Cluster.Simulator.Observers) && !steady.HasFailed)
         {
             if (idle?.Track() is { } span)
             {

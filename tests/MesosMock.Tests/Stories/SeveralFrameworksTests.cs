@@ -316,7 +316,7 @@ public sealed class SeveralFrameworksTests
     private Judgement Ask(SteadyQuestion question)
     {
         var steady = WaitExpression.Of(question with { Timeout = TimeSpan.FromSeconds(40) });
-        for (var i = 0; i < 1_000 && !steady.IsMet(_cluster.Cluster) && !steady.HasFailed; i++)
+        for (var i = 0; i < 1_000 && !steady.IsMet(_cluster.Cluster.Simulator.Observers) && !steady.HasFailed; i++)
         {
             Wait(0.25);
         }

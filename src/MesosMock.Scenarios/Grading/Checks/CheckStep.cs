@@ -8,7 +8,7 @@ internal sealed record CheckStep(Step Step)
     /// step's expression counted.</summary>
     public const string CountPlaceholder = "{count}";
 
-    public const string Steady = SteadyCondition.Word;
+    public const string Steady = WaitParser.SteadyWord;
 
     /// <summary>Waits for <c>steady</c> at the end of a round of the check.</summary>
     public static CheckStep Recovery { get; } =

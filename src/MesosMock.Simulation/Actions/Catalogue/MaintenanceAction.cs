@@ -36,9 +36,8 @@ internal static class MaintenanceAction
     };
 
     /// <summary>Whether the schedule still has the window that this action gave an agent.</summary>
-    public static bool HasWindow(Agent agent, Simulator simulator) =>
-        agent.WindowOfAction is { } window
-        && simulator.Maintenance.WindowOf(MaintenancePlan.MachineOf(agent)) == window;
+    public static bool HasWindow(Agent agent, IClusterFacts cluster) =>
+        agent.WindowOfAction is { } window && cluster.FindWindow(agent) == window;
 
     /// <summary>Ends the maintenance windows that this action created. Windows that an operator
     /// posted to the master stay.</summary>

@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Faults;
 
 /// <summary>The fault rules of a cluster by number. Each injection point has a list here, which is
 /// null while no living rule intercepts there, so that asking costs one comparison.</summary>
-internal sealed class FaultRules(Simulator simulator)
+internal sealed class FaultRules(Simulator simulator) : IFaultFacts
 {
     /// <summary>The most living fault rules at one time; further ones are refused.</summary>
     public const int AliveMax = 1000;
@@ -27,6 +27,8 @@ internal sealed class FaultRules(Simulator simulator)
     /// <summary>How the fault rules change the schedulers' event streams.</summary>
     public StreamFaults Shapes { get; } = new(simulator);
 
+    public bool ShapesStreams => !Shapes.IsEmpty;
+
     /// <summary>What a fault did to the call that is being handled; null for nothing.</summary>
     public Interference? Interference { get; set; }
 
@@ -35,6 +37,8 @@ internal sealed class FaultRules(Simulator simulator)
     public IEventFault[]? Events { get; private set; }
 
     public ILaunchFault[]? Launches { get; private set; }
+
+    public bool MayHitLaunches => Launches is not null;
 
     public IKillFault[]? Kills { get; private set; }
 
@@ -47,6 +51,8 @@ internal sealed class FaultRules(Simulator simulator)
     public ISubscribeFault[]? Subscribes { get; private set; }
 
     public IReadFault[]? Reads { get; private set; }
+
+    public bool IsSilent(string? streamId) => Shapes.IsSilent(streamId);
 
     /// <summary>Applies the configuration's fault rules, which are already validated. Rules that it
     /// no longer has are healed, new ones are added, and the others stay as they are.</summary>

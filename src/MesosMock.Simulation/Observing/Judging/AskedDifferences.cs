@@ -10,10 +10,10 @@ internal sealed record AskedDifferences(IReadOnlyList<Problem> Present, Instant 
     public bool HasFailed => Present.Any(difference => difference.IsFinal);
 
     /// <returns>Null unless the newest story about the framework has such a difference.</returns>
-    public static AskedDifferences? Find(Framework framework, Simulator simulator)
+    public static AskedDifferences? Find(Framework framework, Observers observers)
     {
         var name = framework.Info.Name;
-        var story = simulator.Observers.Stories.Drafts.LastOrDefault(one => one.IsAbout(name));
+        var story = observers.Stories.Drafts.LastOrDefault(one => one.IsAbout(name));
         var asked = story?.End.Differences.Where(one => !one.IsOnlySlow && one.Framework == name)
             .ToList();
         if (story is null || asked is null or [])
@@ -21,8 +21,8 @@ internal sealed record AskedDifferences(IReadOnlyList<Problem> Present, Instant 
             return null;
         }
 
-        var jobs = simulator.Observers.Jobs.Of(framework);
-        var seenAt = story.EndedAt ?? simulator.Now;
+        var jobs = observers.Jobs.Of(framework);
+        var seenAt = story.EndedAt ?? observers.Cluster.Now;
         var present = asked.Select(difference => Follow(difference, seenAt, framework, jobs));
 
         return new([.. present.OfType<Problem>()], story.Head.Time);

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Judging;
 /// workload while nothing is broken, and is frozen from a failure until the recovery. The stories
 /// share its judge, except while that learns its baseline or waits for a recovery that has failed.
 /// </summary>
-internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
+internal sealed class AwaitedFramework(Observers observers, Judges judges)
 {
     // While no wait for steady is under way, the framework need not be judged after each turn.
     private static readonly TimeSpan IdlePause = TimeSpan.FromMilliseconds(100);
@@ -36,7 +36,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         set
         {
             field = value;
-            JudgedAt = simulator.Now;
+            JudgedAt = observers.Cluster.Now;
         }
     }
 
@@ -51,11 +51,11 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     public bool IsGone => History.Last?.Problem is { IsExit: true };
 
     // Created at its first use, since it reads observers that do not exist before.
-    private PollSource AbsencePolls => field ??= new(simulator);
+    private PollSource AbsencePolls => field ??= new(observers);
 
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
+    private TimeSpan Now => observers.RealTime.Now;
 
-    private bool AreStoriesOpen => simulator.Observers.Failures.IsFollowing;
+    private bool AreStoriesOpen => observers.Failures.IsFollowing;
 
     public void BeforeAction()
     {
@@ -143,7 +143,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
 
         if (!isPolled || !judges.All.Contains(judge))
         {
-            var facts = simulator.Observers.Scheduler.FactsFor(judge);
+            var facts = observers.Scheduler.FactsFor(judge);
             judge.TakesCensus = judges.IsSmallEnoughForCensus;
             judge.Poll(facts with { MayBeReplaced = !_hasBaseline });
         }
@@ -174,7 +174,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
         }
 
         // Each failure has its own baseline, and its story has what differs from that.
-        var failures = simulator.Observers.Failures;
+        var failures = observers.Failures;
         var after = question.Policy.IsPrecondition ? null : question.FailuresAfter;
         if (after is not null && failures.FindWorkDoneTwice(after.Value) is { } twice)
         {
@@ -282,10 +282,10 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
             // A new framework means that another test begins, so forget the previous test's
             // failures.
             judges.BystanderVerdict = null;
-            JudgedUpTo = simulator.Journal.Last;
+            JudgedUpTo = observers.Cluster.Journal.Last;
         }
 
-        Judge = new Judge(framework, new JudgeSettings(), simulator, history);
+        Judge = new Judge(framework, new JudgeSettings(), observers, history);
         Judge.Evidence.Notes = notes ?? [];
         Judge.BackdateLastChange();
         _hasBaseline = false;
@@ -294,7 +294,7 @@ internal sealed class AwaitedFramework(Simulator simulator, Judges judges)
     /// <returns>Null if the present judge stays, or there is no framework.</returns>
     private Framework? FindNextFramework()
     {
-        var candidates = simulator.FrameworkTable.Known.Where(known => known.CanAnswer);
+        var candidates = observers.Cluster.FrameworkTable.Known.Where(known => known.CanAnswer);
         if (Judge?.Framework is not { } current)
         {
             return candidates.FirstOrDefault();

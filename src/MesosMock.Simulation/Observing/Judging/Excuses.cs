@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Finds why one framework is not to blame for a problem: the mock blocks it, or the
 /// framework is allowed to wait.</summary>
-internal sealed class Excuses(Presence presence, Simulator simulator)
+internal sealed class Excuses(Presence presence, Observers observers)
 {
     // docs/scheduler-http-api.md, Network partitions: five heartbeats may be missed.
     public const int HeartbeatsMissed = 5;
@@ -25,13 +25,13 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
 
     private string Name => Framework.Info.Name;
 
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
+    private TimeSpan Now => observers.RealTime.Now;
 
     public void OnAction() => _mayRestartWait = true;
 
     public void OnSteady()
     {
-        SteadyAt = simulator.Now;
+        SteadyAt = observers.Cluster.Now;
         _launchesWhenSteady = Framework.Launches;
     }
 
@@ -57,7 +57,7 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
     /// own. Unless another scheduler has taken over, the exit code must report an error.</summary>
     public bool AllowsExit(int code)
     {
-        var isUnauthorized = simulator.Faults.Rules.Any(rule => rule.Fault switch
+        var isUnauthorized = observers.Cluster.Faults.Rules.Any(rule => rule.Fault switch
         {
             AuthExpire => rule.LastFiredAt >= SteadyAt,
             CallStatusNoise { IsUnauthorized: true } => rule.LastHitOf(Framework) >= SteadyAt,
@@ -103,19 +103,19 @@ internal sealed class Excuses(Presence presence, Simulator simulator)
             return new(DoubtKind.UnhealthyBefore, before.Detail);
         }
 
-        var isProbeBroken = simulator.Observers.Probe is { State: ProbeState.NotStarted };
+        var isProbeBroken = observers.Probe is { State: ProbeState.NotStarted };
         if (problem.Kind == ProblemKind.ProbeFailed && isProbeBroken)
         {
             return new(DoubtKind.NoProbe);
         }
 
-        var noticeTime = HeartbeatsMissed * simulator.Options.HeartbeatInterval;
+        var noticeTime = HeartbeatsMissed * observers.Cluster.Options.HeartbeatInterval;
         if (problem.Kind == ProblemKind.StreamSilent && presence.AbsentFor < noticeTime)
         {
             return new(DoubtKind.SilenceUnnoticed, SpanText.Rough(noticeTime));
         }
 
-        var obstacles = new Obstacles(Framework, simulator)
+        var obstacles = new Obstacles(Framework, observers)
         {
             Since = SteadyAt,
             HasLaunched = Framework.Launches != _launchesWhenSteady,

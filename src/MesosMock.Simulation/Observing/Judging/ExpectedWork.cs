@@ -4,17 +4,17 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>What one framework should run from a baseline on: by the user's statements where given,
 /// and otherwise as at the baseline.</summary>
-internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, Simulator simulator)
+internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, Observers observers)
 {
     // An offer that a framework has declined without a filter of its own comes back after 5 s.
     private static readonly TimeSpan StartPauseMin = TimeSpan.FromSeconds(5);
 
     // What the count of services rests on. If that changes, as with "expect set kind=queue" or when
     // a supposed service finishes, the services are counted again.
-    private ClusterOptions _countedBy = simulator.Options;
+    private ClusterOptions _countedBy = observers.Cluster.Options;
     private ServiceBasis? _countedOn;
 
-    public ServiceJudge Services { get; } = new(baseline, presence, simulator);
+    public ServiceJudge Services { get; } = new(baseline, presence, observers.Cluster);
 
     public ServiceBaseline Baseline => Services.Baseline;
 
@@ -30,6 +30,8 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
         || Services.Differences.Any(difference => difference.IsOfNumber);
 
     private Framework Framework => presence.Framework;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>Notes whether a baseline that was taken at once may lack services.</summary>
     /// <param name="earlier">The work at the baseline before; null for none.</param>
@@ -53,7 +55,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
     public TaskSurvey? FollowKinds(
         TaskKinds kinds, TaskSurvey before, Func<ClusterTask, bool> isService)
     {
-        var options = simulator.Options;
+        var options = Cluster.Options;
         if (ReferenceEquals(options, _countedBy) && kinds.Basis == _countedOn)
         {
             return null;
@@ -71,7 +73,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
         }
 
         kinds.FollowStatement();
-        var tasks = new TaskSurvey(Framework, simulator, isService);
+        var tasks = new TaskSurvey(Framework, Cluster, isService);
         Reclassify(tasks, isService, wereJobs.Contains);
 
         return tasks;
@@ -85,7 +87,6 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
     /// </param>
     public void Update(Judge judge, TaskSurvey tasks, TimeSpan passed, bool isDisturbed)
     {
-        var observers = simulator.Observers;
         if (observers.ServicesOf(Framework) is var account && account != Baseline.Account)
         {
             Services.MoveTo(account, tasks, ViewOf(judge), RulesOf(judge, tasks));
@@ -179,7 +180,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
             && !(task.IsKillAsked && (task.State == TaskState.Killed || isService(task))));
 
     private ServiceRules RulesOf(Judge judge, TaskSurvey tasks) =>
-        new(Baseline, judge.Design, Framework, simulator)
+        new(Baseline, judge.Design, Framework, Cluster)
         {
             Settings = judge.Expected,
             HasStatedHealth = judge.HasStatedHealth,
@@ -187,7 +188,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
         };
 
     private ServiceView ViewOf(Judge judge) =>
-        new(judge.Design, judge.IsService, simulator.AgentTable.All, judge.TakesCensus);
+        new(judge.Design, judge.IsService, Cluster.AgentTable.All, judge.TakesCensus);
 
     /// <summary>Whether more services may follow. A framework shows that its start is over when it
     /// has declined an offer, and has paused for longer than between its launches.</summary>
@@ -199,14 +200,14 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
             return true;
         }
 
-        var speed = simulator.Clock.Speed;
-        var age = simulator.Now - account.GrewAt;
+        var speed = Cluster.Clock.Speed;
+        var age = Cluster.Now - account.GrewAt;
         var hasShownEnd = Framework.Metrics.OffersDeclined > account.DeclinedWhenGrown
             || Framework.Roles.Exists(role => role.IsSuppressed) || Framework.Offers.Count > 0;
 
         return age < Durations.Max(StartPauseMin * speed, 2 * account.LongestPause)
             || (!hasShownEnd && (age < Steadiness.LearningTime * speed
-                || new Obstacles(Framework, simulator).FindLackOfOffers([task]) is not null));
+                || new Obstacles(Framework, observers).FindLackOfOffers([task]) is not null));
     }
 
     /// <summary>Sorts the baseline's tasks again, and keeps the other apps' differences.</summary>

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>What finished tasks have shown about tasks that the mock would keep running. A real
 /// task that finishes by itself is a job, and so are the tasks that are like it.</summary>
-internal sealed class FinishedWork(Simulator simulator)
+internal sealed class FinishedWork(IClusterFacts cluster)
 {
     private const int FrameworksMax = 64;
     private const int SignsMax = 1_000;
@@ -15,7 +15,7 @@ internal sealed class FinishedWork(Simulator simulator)
     public long Lessons { get; private set; }
 
     /// <summary>Whether a task keeps running, as far as the run has shown.</summary>
-    public bool IsService(ClusterTask task) => task.KeepsRunning(simulator) && !IsLikeJob(task);
+    public bool IsService(ClusterTask task) => task.KeepsRunning(cluster) && !IsLikeJob(task);
 
     /// <summary>Whether a task was made to finish, and the framework went on with other work. A
     /// service would have launched the same work again.</summary>

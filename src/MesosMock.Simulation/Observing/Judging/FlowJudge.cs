@@ -4,10 +4,11 @@ namespace MesosMock.Simulation.Judging;
 /// failure needs another instance.</summary>
 /// <param name="account">The framework's jobs.</param>
 /// <param name="pace">Their pace before the failure.</param>
-/// <param name="simulator">The cluster.</param>
-internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simulator)
+/// <param name="observers">The cluster's observers.</param>
+internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers observers)
 {
-    private readonly List<JobPace> _ofApps = account.Flow.FindPacesOfApps(until: simulator.Now);
+    private readonly List<JobPace> _ofApps =
+        account.Flow.FindPacesOfApps(until: observers.Cluster.Now);
 
     // The apps among them that have begun no job since the mending.
     private List<JobPace> _silentApps = [];
@@ -34,25 +35,27 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
     public Problem? Difference { get; private set; }
 
     private TimeSpan Patience => _silentApps.Append(pace).Max(
-        one => one.FindPatience(account.RunTime, simulator.Clock.Speed) / simulator.Clock.Speed);
+        one => one.FindPatience(account.RunTime, Cluster.Clock.Speed) / Cluster.Clock.Speed);
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <returns>Null if new jobs had no flow before a failure, and the user has stated none.
     /// </returns>
-    public static FlowJudge? Begin(JobAccount account, FrameworkDesign design, Simulator simulator)
+    public static FlowJudge? Begin(JobAccount account, FrameworkDesign design, Observers observers)
     {
-        var now = simulator.Now;
-        var speed = simulator.Clock.Speed;
+        var now = observers.Cluster.Now;
+        var speed = observers.Cluster.Clock.Speed;
         if (account.Flow.FindPace(until: now) is { } pace
             && now - pace.BeganAt < pace.FindPatience(account.RunTime, speed))
         {
-            return new(account, pace, simulator);
+            return new(account, pace, observers);
         }
 
         // A stated flow whose pace is not known has the whole time limit for its next job.
         var gap = (design.Timeout ?? Steadiness.RecoveryTimeout) / 2 * speed;
         return account.Flow is { Newest: { } job, BeganAt: { } beganAt }
             && design.Of(account.Flow.AppOf(job)).ConstantFlow is true
-            ? new(account, new(job, beganAt, Usual: TimeSpan.Zero, gap, Level: 0), simulator)
+            ? new(account, new(job, beganAt, Usual: TimeSpan.Zero, gap, Level: 0), observers)
             : null;
     }
 
@@ -70,7 +73,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
         _isGivenUp = false;
     }
 
-    public void OnHealthy() => _mended ??= (simulator.Now, account.RunningTasks > 0);
+    public void OnHealthy() => _mended ??= (Cluster.Now, account.RunningTasks > 0);
 
     /// <param name="framework">The framework.</param>
     /// <param name="design">What the user has stated.</param>
@@ -95,7 +98,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
         }
 
         var limit = design.Timeout ?? Steadiness.RecoveryTimeout;
-        _waited += simulator.Observers.TimeLimits.AreOff ? TimeSpan.Zero : passed;
+        _waited += observers.TimeLimits.AreOff ? TimeSpan.Zero : passed;
         _isGivenUp |= Patience > limit + design.CalmTime;
         if (!IsWaiting || _waited < Durations.Min(Patience, limit))
         {
@@ -116,9 +119,9 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
 
     private Doubt? FindObstacle(Framework framework, Instant since)
     {
-        var obstacles = new Obstacles(framework, simulator) { Since = since };
+        var obstacles = new Obstacles(framework, observers) { Since = since };
         var sample = framework.ListedTasks.Where(task => task.Info.Name == pace.Newest).Take(1);
-        var tasks = new TaskSurvey(framework, simulator, isService: _ => false);
+        var tasks = new TaskSurvey(framework, Cluster, isService: _ => false);
 
         return obstacles.Find(new(ProblemKind.NoTask, framework.Info.Name), tasks, sample.ToList);
     }
@@ -131,7 +134,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
         {
             App = app,
             Detail = app,
-            Found = (simulator.Now - since).TotalSeconds,
+            Found = (Cluster.Now - since).TotalSeconds,
             Expected = silent.Usual.TotalSeconds,
             Question = Questions.OfFlow(app),
         };
@@ -139,7 +142,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Simulator simu
 
     private Problem Describe(string framework, string app, int? most)
     {
-        var silence = simulator.Now - (account.Flow.BeganAt ?? pace.BeganAt);
+        var silence = Cluster.Now - (account.Flow.BeganAt ?? pace.BeganAt);
         var problem = new Problem(ProblemKind.JobsStopped, framework)
         {
             App = app,

@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Judging;
 /// judge of the open stories, and the line's own judge for the time between stories. The line gives
 /// no verdict. But it measures the problem's age, and turns red when it is too late for a
 /// pass.</summary>
-internal sealed class HealthLine(Framework first, Simulator simulator)
+internal sealed class HealthLine(Framework first, Observers observers)
 {
     // How long the line says "recovered in 2.5 s", in real time.
     private static readonly TimeSpan RecoveryShownFor = TimeSpan.FromMinutes(2);
@@ -67,9 +67,11 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             : null;
 
     /// <summary>The age of the present problem, in the framework's real time.</summary>
-    private TimeSpan? Age => (simulator.Now - _trouble?.ProblemSince) / simulator.Clock.Speed;
+    private TimeSpan? Age => (Cluster.Now - _trouble?.ProblemSince) / Cluster.Clock.Speed;
 
-    private TimeSpan RealNow => simulator.Observers.RealTime.Now;
+    private TimeSpan RealNow => observers.RealTime.Now;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     public void OnStoryPoll(Judge judge, Judgement judgement)
     {
@@ -133,8 +135,8 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             PollOwnJudge(isTested, isSmall);
         }
 
-        _asked = AskedDifferences.Find(Framework, simulator);
-        Follow(simulator.Now);
+        _asked = AskedDifferences.Find(Framework, observers);
+        Follow(Cluster.Now);
     }
 
     /// <summary>Notes when a problem begins, changes and ends.</summary>
@@ -172,7 +174,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         var health = DescribeWork();
         var isSteady = health.State == HealthState.Steady;
         if (health.State != HealthState.Gone
-            && simulator.Observers.FindRefusals(Framework)?.Current is { } refusal)
+            && observers.FindRefusals(Framework)?.Current is { } refusal)
         {
             return health with
             {
@@ -208,7 +210,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             Unconfirmed = Math.Min(running, judge.Unconfirmed),
             Expected = expected,
             Copies = copies,
-            Jobs = simulator.Observers.Jobs.Describe(Framework.Id),
+            Jobs = observers.Jobs.Describe(Framework.Id),
             Failures = Failures,
             IsHealthStated = judge.HasStatedHealth,
         };
@@ -223,12 +225,12 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return _asked?.AddTo(health) ?? health with { RecoveredIn = FindRecoveryTime() };
         }
 
-        var stories = simulator.Observers.Stories;
+        var stories = observers.Stories;
         var hasFailed = HasFailedStory(judge, problem);
         var hasCountdown = judge == _ofStories?.Judge && judge != _failed && !hasFailed
             && stories.HasUnfailedStory;
         var timeLeft = hasCountdown
-            ? simulator.Observers.Cut(_ofStories?.TimeLeft, name => name == Framework.Info.Name)
+            ? observers.Cut(_ofStories?.TimeLeft, name => name == Framework.Info.Name)
             : null;
         var isFailing = hasFailed || IsPastPass(problem, judge.Jobs);
         return health with
@@ -236,7 +238,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             State = isFailing ? HealthState.Failing : HealthState.Recovering,
             Problem = problem,
             Doubt = judge.Doubt,
-            DetectedAt = OutageDetection.Find(judge.Doubt, simulator),
+            DetectedAt = OutageDetection.Find(judge.Doubt, Cluster),
             Since = FindStart(problem),
             TimeLeft = timeLeft,
             IsRoutine = stories.KeepsFailing && IsRoutine(timeLeft),
@@ -248,22 +250,22 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private Instant FindStart(Problem problem)
     {
         var unacknowledged = problem.Kind == ProblemKind.UpdateUnacknowledged
-            ? simulator.PendingStatuses.Views.FirstOrDefault(one => one.FrameworkId == Framework.Id)
+            ? Cluster.PendingStatuses.Views.FirstOrDefault(one => one.FrameworkId == Framework.Id)
             : null;
-        return unacknowledged?.Since ?? _trouble?.ProblemSince ?? simulator.Now;
+        return unacknowledged?.Since ?? _trouble?.ProblemSince ?? Cluster.Now;
     }
 
     private PaceView? DescribePace(Judge judge)
     {
-        var account = simulator.Observers.Jobs.Of(Framework);
+        var account = observers.Jobs.Of(Framework);
         if (judge.HasEnded || Framework.UnregisteredAt is not null
-            || account.Flow.FindPace(until: simulator.Now) is not { } pace)
+            || account.Flow.FindPace(until: Cluster.Now) is not { } pace)
         {
             return null;
         }
 
-        var pause = simulator.Now - (account.Flow.BeganAt ?? pace.BeganAt);
-        if (pause < pace.FindPatience(account.RunTime, simulator.Clock.Speed))
+        var pause = Cluster.Now - (account.Flow.BeganAt ?? pace.BeganAt);
+        if (pause < pace.FindPatience(account.RunTime, Cluster.Clock.Speed))
         {
             return new(pace.Usual);
         }
@@ -285,7 +287,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return null;
         }
 
-        var stories = simulator.Observers.Stories;
+        var stories = observers.Stories;
         var times = stories.Drafts
             .Where(story => story.IsAbout(Framework.Info.Name, recovery.At))
             .Select(story => story.End.TimeToRecover);
@@ -310,7 +312,6 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     private FrameworkHealth WithSilence(FrameworkHealth health, Problem? problem)
     {
-        var observers = simulator.Observers;
         var silence = RealNow - observers.Silences.Find(Framework)?.Since;
 
         // After a refused call, a framework waits for an answer that never comes.
@@ -392,7 +393,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
         // Under a ratio, one task or another may be missing for an hour. "recovered in" then gives
         // the time of the last problem, not the hour.
-        var began = simulator.Observers.Stories.KeepsFailing ? ended.ProblemSince : ended.Began;
+        var began = observers.Stories.KeepsFailing ? ended.ProblemSince : ended.Began;
         var took = Durations.Max(changedAt - began, ended.ProblemSince - began);
         if (ended.IsPastMending)
         {
@@ -402,7 +403,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
         {
             // A returned copy that is killed at once must not turn "recovered in 4.0 s" into
             // "recovered in 0.0 s".
-            _recovery = (took, simulator.Now, RealNow);
+            _recovery = (took, Cluster.Now, RealNow);
         }
     }
 
@@ -450,7 +451,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
 
     private Judge BeginJudge(JudgeSettings settings, bool isSmall)
     {
-        var judge = new Judge(Framework, settings, simulator, new HealthHistory());
+        var judge = new Judge(Framework, settings, observers, new HealthHistory());
         judge.Answers.HoldsOffers = _holdsOffers;
         judge.AssumeBaseline(learnsWork: isSmall);
         Poll(judge, isSmall);
@@ -460,7 +461,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private void Poll(Judge judge, bool isSmall)
     {
         judge.TakesCensus = isSmall;
-        judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));
+        judge.Poll(observers.Scheduler.FactsFor(judge));
         _holdsOffers |= judge.Answers.HoldsOffers;
     }
 
@@ -472,7 +473,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     private Problem? DescribeEnd(Judge judge)
     {
         var name = Framework.Info.Name;
-        if (simulator.Observers.Scheduler.FactsFor(judge).ExitCode is { } code)
+        if (observers.Scheduler.FactsFor(judge).ExitCode is { } code)
         {
             return new(ProblemKind.ProcessEnded, name) { Found = code };
         }
@@ -512,7 +513,7 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
     /// problem began.</summary>
     private bool HasFailedStory(Judge judge, Problem problem)
     {
-        var mistakes = simulator.Observers.Stories.Drafts
+        var mistakes = observers.Stories.Drafts
             .Select(story => story.FindMistakeOf(Framework.Info.Name));
         var hasFailed = judge == _failed || _asked is { HasFailed: true };
         return !problem.EndsByItself && (hasFailed || mistakes.Max() >= _trouble?.ProblemSince);
@@ -525,12 +526,12 @@ internal sealed class HealthLine(Framework first, Simulator simulator)
             return true;
         }
 
-        var timeForPass = Limits.TimeForPass(simulator.Options.Design);
+        var timeForPass = Limits.TimeForPass(Cluster.Options.Design);
         var isQueued = jobs.IsQueued && problem == jobs.Problem;
         return problem.AtWorst is null
             && !isQueued
             && Age >= timeForPass
             && RealNow - _trouble?.BlamedSince >= timeForPass
-            && simulator.Observers.TimeLimits.WereOnFor(timeForPass);
+            && observers.TimeLimits.WereOnFor(timeForPass);
     }
 }

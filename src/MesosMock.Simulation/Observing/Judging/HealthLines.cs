@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Keeps a <see cref="HealthLine"/> for each framework. A framework that comes back under
 /// a new id keeps its line, and one that is gone keeps it until another subscribes.</summary>
-internal sealed class HealthLines(Simulator simulator, Judges judges)
+internal sealed class HealthLines(Observers observers, Judges judges)
 {
     /// <summary>The most frameworks that have a line.</summary>
     public const int LinesMax = 64;
@@ -18,17 +18,19 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
     private readonly List<HealthLine> _lines = [];
     private TimeSpan _nextPollAt = TimeSpan.MinValue;
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     /// <summary>The health of each framework, the oldest first.</summary>
     public IReadOnlyList<FrameworkHealth> Read()
     {
-        var table = simulator.FrameworkTable;
+        var table = Cluster.FrameworkTable;
         var frameworks = table.Unrecovered.Concat(table.Known).Where(one => !one.IsPhantom);
         foreach (var framework in frameworks.Take(LinesMax))
         {
             Find(framework);
         }
 
-        var now = simulator.Observers.RealTime.Now;
+        var now = observers.RealTime.Now;
         var isDue = now >= _nextPollAt || judges.Pauses.Uncapped < PauseMin;
         if (isDue)
         {
@@ -83,7 +85,7 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
         task.IsFailureCounted = task.State.IsFailure();
         if (hasJustFailed)
         {
-            task.DownSince ??= simulator.Now;
+            task.DownSince ??= Cluster.Now;
         }
         else if (task.State == TaskState.Running)
         {
@@ -108,7 +110,7 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
         if (_lines.Find(line => line.Framework.Id == framework.Id) is { } own)
         {
             // A new master has its own record, and a judge may still have the old one.
-            own.Framework = simulator.FrameworkTable.Known.Find(framework.Id) ?? own.Framework;
+            own.Framework = Cluster.FrameworkTable.Known.Find(framework.Id) ?? own.Framework;
             return own;
         }
 
@@ -130,7 +132,7 @@ internal sealed class HealthLines(Simulator simulator, Judges judges)
             return null;
         }
 
-        _lines.Add(new HealthLine(framework, simulator));
+        _lines.Add(new HealthLine(framework, observers));
         return _lines[^1];
     }
 }

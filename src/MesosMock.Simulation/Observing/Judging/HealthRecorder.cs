@@ -2,12 +2,12 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Writes one judge's polls into its history, and tells the judge from that history how
 /// long the framework has been calm.</summary>
-internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
+internal sealed class HealthRecorder(HealthHistory history, Observers observers)
 {
-    private readonly PollSource _source = new(simulator);
+    private readonly PollSource _source = new(observers);
     private readonly QueueTime _queue = new();
-    private long _steps = simulator.Observers.Failures.Steps;
-    private long _countRestarts = simulator.Observers.Health?.Restarts ?? 0;
+    private long _steps = observers.Failures.Steps;
+    private long _countRestarts = observers.Health?.Restarts ?? 0;
     private TimeSpan _assumedCalm;
     private bool _hasChanged;
     private Problem? _lackOfCalm;
@@ -56,12 +56,12 @@ internal sealed class HealthRecorder(HealthHistory history, Simulator simulator)
     /// <returns>Whether a failure has taken a step since the last poll.</returns>
     public bool BeginPoll()
     {
-        var restarts = simulator.Observers.Health?.Restarts ?? 0;
+        var restarts = observers.Health?.Restarts ?? 0;
         _poll = _source.Take() with { RestartsLimit = restarts != _countRestarts };
         _countRestarts = restarts;
         _lackOfCalm = null;
 
-        var steps = simulator.Observers.Failures.Steps;
+        var steps = observers.Failures.Steps;
         var hasStepped = steps != _steps;
         _steps = steps;
         IsInFailure |= hasStepped;

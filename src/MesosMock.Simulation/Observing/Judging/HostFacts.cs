@@ -27,7 +27,7 @@ internal sealed record HostFacts
 
 /// <summary>Real time, in which a framework runs. The simulator's host reports it before each turn.
 /// Only observers read it, so it does not affect the simulation.</summary>
-internal sealed class RealTime(Simulator simulator)
+internal sealed class RealTime(Observers observers)
 {
     private const int HeartbeatsMissed = 2;
 
@@ -40,7 +40,7 @@ internal sealed class RealTime(Simulator simulator)
     /// time if nothing reports real time.</summary>
     public TimeSpan Now
     {
-        get => _now ?? (simulator.Now - simulator.Started);
+        get => _now ?? (observers.Cluster.Now - observers.Cluster.Started);
         set => _now = value;
     }
 
@@ -63,7 +63,7 @@ internal sealed class RealTime(Simulator simulator)
     /// not count against the framework of a large cluster, where such turns add up.</summary>
     public void OnLongTurn(TimeSpan length)
     {
-        if (simulator.Observers.Pauses.IsClusterLarge)
+        if (observers.Pauses.IsClusterLarge)
         {
             Starved += length;
         }
@@ -79,7 +79,7 @@ internal sealed class RealTime(Simulator simulator)
         _stalledWithinNow += unknown;
         Stalled += length;
         if (length >= StandstillMin
-            || length >= HeartbeatsMissed * simulator.Options.HeartbeatInterval)
+            || length >= HeartbeatsMissed * observers.Cluster.Options.HeartbeatInterval)
         {
             Standstill += length;
         }

@@ -2,16 +2,18 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Finds the part of an agent outage in which nothing happens until one of the mock's
 /// timers fires, so that a test can skip it. Create it right after the action.</summary>
-internal sealed class IdleTime(Simulator simulator)
+internal sealed class IdleTime(Observers observers)
 {
     // The shortest idle time worth skipping, since each skip adds an entry to the journal.
     private static readonly TimeSpan SpanMin = TimeSpan.FromSeconds(1);
 
     private readonly int _tasksBefore =
-        simulator.Observers.Awaited.Judge?.Framework.TaskCounts.Living ?? 0;
+        observers.Awaited.Judge?.Framework.TaskCounts.Living ?? 0;
 
     private Instant? _nextStep;
     private TimeSpan _lastStepAt;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>Whether an action's idle time may be skipped. Not if the user gave the outage a
     /// length, which is then meant to be tested.</summary>
@@ -36,8 +38,8 @@ internal sealed class IdleTime(Simulator simulator)
     /// <returns>The simulated time until the outage's next step; null if it must pass.</returns>
     public TimeSpan? Track()
     {
-        var now = simulator.Observers.RealTime.Now;
-        var next = OutageTimers.FindNext(simulator);
+        var now = observers.RealTime.Now;
+        var next = OutageTimers.FindNext(Cluster);
         if (next != _nextStep)
         {
             _nextStep = next;
@@ -45,14 +47,14 @@ internal sealed class IdleTime(Simulator simulator)
         }
 
         if (next is not { } at
-            || at - simulator.Now < SpanMin
-            || simulator.Observers.Awaited.Judge is not { } judge)
+            || at - Cluster.Now < SpanMin
+            || observers.Awaited.Judge is not { } judge)
         {
             return null;
         }
 
         return IsAtRest(judge, now - _lastStepAt) && IsOnlyOutageLeft(at)
-            ? at - simulator.Now
+            ? at - Cluster.Now
             : null;
     }
 
@@ -89,18 +91,18 @@ internal sealed class IdleTime(Simulator simulator)
     /// <summary>Whether skipping time could hide a lint finding: the linter needs time to report an
     /// ignored update or reservation.</summary>
     private bool MayGetFinding(Framework framework) =>
-        simulator.PendingStatuses.Count > 0
+        Cluster.PendingStatuses.Count > 0
         || framework.Tasks.Any(task => !task.Resources.Reserved.IsEmpty);
 
     /// <summary>Whether only the outage is pending. Otherwise no time is skipped: other frameworks
     /// and real tasks may need it, and other failures must keep their order.</summary>
     private bool IsOnlyOutageLeft(Instant next)
     {
-        var planned = simulator.Observers.Failures.State.Planned;
-        return planned?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax
+        var planned = observers.Failures.State.Planned;
+        return planned?.FindDelay(Cluster) <= RecoveryQuestion.HorizonMax
             && planned.At >= next
-            && !simulator.Options.RunsTasks
-            && simulator.FrameworkTable.Known.Count(framework => !framework.IsPhantom) == 1
-            && simulator.Faults.Rules.All(rule => rule.IsOver || !rule.GoesOn);
+            && !Cluster.Options.RunsTasks
+            && Cluster.FrameworkTable.Known.Count(framework => !framework.IsPhantom) == 1
+            && Cluster.Faults.Rules.All(rule => rule.IsOver || !rule.GoesOn);
     }
 }

@@ -114,15 +114,15 @@ internal sealed record PlannedStep(string Text, Instant? At)
 
     /// <summary>The real time until the step; null if it needs another action, or the cluster's
     /// time stands still.</summary>
-    public TimeSpan? FindDelay(Simulator simulator)
+    public TimeSpan? FindDelay(IClusterFacts cluster)
     {
-        if (At is not { } at || simulator.Clock.IsPaused)
+        if (At is not { } at || cluster.Clock.IsPaused)
         {
             return null;
         }
 
         // A far step at a low speed would overflow a TimeSpan.
-        var seconds = (at - simulator.Now).TotalSeconds / simulator.Clock.Speed;
+        var seconds = (at - cluster.Now).TotalSeconds / cluster.Clock.Speed;
         return TimeSpan.FromSeconds(Math.Min(seconds, Limits.None.TotalSeconds));
     }
 }

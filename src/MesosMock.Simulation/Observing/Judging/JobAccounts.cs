@@ -6,7 +6,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Keeps a <see cref="JobAccount"/> for each framework, and tells it of each launch and
 /// each end of a job.</summary>
-internal sealed class JobAccounts(Simulator simulator)
+internal sealed class JobAccounts(Observers observers)
 {
     /// <summary>How many jobs of all frameworks are remembered, beside the live and the lost ones.
     /// </summary>
@@ -29,10 +29,10 @@ internal sealed class JobAccounts(Simulator simulator)
     private bool _areAllStatedJobs;
 
     /// <summary>How much simulated time passes in the real time of a framework.</summary>
-    public double Speed => simulator.Clock.Speed;
+    public double Speed => Cluster.Clock.Speed;
 
     /// <inheritdoc cref="IInjectedFailures.IsFollowing"/>
-    public bool IsAmidFailure => simulator.Observers.Failures.IsFollowing;
+    public bool IsAmidFailure => observers.Failures.IsFollowing;
 
     public bool HasLostAgent => _lostAgents.Count > 0;
 
@@ -40,7 +40,7 @@ internal sealed class JobAccounts(Simulator simulator)
     {
         get
         {
-            var options = simulator.Options;
+            var options = Cluster.Options;
             if (!ReferenceEquals(options, _options))
             {
                 _options = options;
@@ -51,6 +51,8 @@ internal sealed class JobAccounts(Simulator simulator)
             return _areAllStatedJobs;
         }
     }
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     public JobAccount Of(Framework framework) => EntryOf(framework).Account;
 
@@ -64,7 +66,7 @@ internal sealed class JobAccounts(Simulator simulator)
         return entry?.Account.Waits.Describe(entry.Account, entry.Id);
     }
 
-    public RetryWaits CreateWaits() => new(simulator);
+    public RetryWaits CreateWaits() => new(observers);
 
     /// <summary>When the master last lost an agent; null if it has not.</summary>
     public Instant? FindLoss(Agent agent) => _lostAgents.Find(agent.Id).At;
@@ -98,7 +100,7 @@ internal sealed class JobAccounts(Simulator simulator)
             .ToList();
         var launches = tasks.Select(task => (Task: task, At: task.LaunchedAt, IsLaunch: true));
         var ends = tasks.Select(
-            task => (Task: task, At: task.OverAt ?? simulator.Now, IsLaunch: false));
+            task => (Task: task, At: task.OverAt ?? Cluster.Now, IsLaunch: false));
         var steps = launches.Concat(ends).OrderBy(step => step.At)
             .ThenBy(step => step.Task.LaunchedAt);
         foreach (var (task, at, isLaunch) in steps)
@@ -120,9 +122,9 @@ internal sealed class JobAccounts(Simulator simulator)
     /// <summary>Begins a new account where running jobs have become services.</summary>
     public void OnExpectationChanged()
     {
-        var isService = simulator.Options.Design
+        var isService = Cluster.Options.Design
             is { Kind: FrameworkKind.Service } or { Replicas: not null };
-        foreach (var framework in simulator.FrameworkTable.Known)
+        foreach (var framework in Cluster.FrameworkTable.Known)
         {
             var entry = EntryOf(framework);
             entry.TakesAllTasks &= !isService;
@@ -161,7 +163,7 @@ internal sealed class JobAccounts(Simulator simulator)
 
         if (task.IsAccounted)
         {
-            _entries.Find(task.Framework.Id)?.Account.OnState(task, state, simulator.Now);
+            _entries.Find(task.Framework.Id)?.Account.OnState(task, state, Cluster.Now);
         }
     }
 
@@ -174,7 +176,7 @@ internal sealed class JobAccounts(Simulator simulator)
         }
 
         _lostAgents.Remove(agent.Id);
-        _lostAgents.Add(agent.Id, (agent.Id, simulator.Now));
+        _lostAgents.Add(agent.Id, (agent.Id, Cluster.Now));
         if (_lostAgents.Count > LostAgentsMax)
         {
             _lostAgents.Remove(_lostAgents.First.Id);
@@ -184,16 +186,16 @@ internal sealed class JobAccounts(Simulator simulator)
     public void OnSent(string stream, Event message)
     {
         if (message.Subscribed is { FrameworkId: var id }
-            && simulator.FrameworkTable.Known.Find(id) is { } subscriber)
+            && Cluster.FrameworkTable.Known.Find(id) is { } subscriber)
         {
-            Of(subscriber).OnSubscribed(simulator.Now);
-            simulator.Observers.ServicesOf(subscriber).OnSubscribed(simulator.Now);
+            Of(subscriber).OnSubscribed(Cluster.Now);
+            observers.ServicesOf(subscriber).OnSubscribed(Cluster.Now);
         }
         else if (message.Update?.Status is { } status && status.State.IsFailure()
-            && simulator.FrameworkTable.FindByStream(stream) is { } framework)
+            && Cluster.FrameworkTable.FindByStream(stream) is { } framework)
         {
-            Of(framework).OnToldFailure(status.TaskId, status.State, simulator.Now);
-            simulator.Observers.ServicesOf(framework).OnToldFailure(status.TaskId, simulator.Now);
+            Of(framework).OnToldFailure(status.TaskId, status.State, Cluster.Now);
+            observers.ServicesOf(framework).OnToldFailure(status.TaskId, Cluster.Now);
             if (_isInAccept)
             {
                 _toldInCall[status.TaskId] = status.State;
@@ -216,11 +218,11 @@ internal sealed class JobAccounts(Simulator simulator)
             && (entry.TakesAllTasks || AreAllStatedJobs || !entry.HasServices)
             && tasks.Count() > _launchesInCall)
         {
-            var listed = simulator.FrameworkTable.Known.Find(id)?.Tasks ?? [];
+            var listed = Cluster.FrameworkTable.Known.Find(id)?.Tasks ?? [];
             foreach (var task in tasks.Where(task => !listed.Contains(task.TaskId)))
             {
                 TaskState? told = _toldInCall.TryGetValue(task.TaskId, out var end) ? end : null;
-                entry.Account.OnRefusal(task, told, simulator.Now);
+                entry.Account.OnRefusal(task, told, Cluster.Now);
             }
         }
 
@@ -229,7 +231,7 @@ internal sealed class JobAccounts(Simulator simulator)
     }
 
     private bool IsJob(ClusterTask task, Entry entry) => !task.Framework.IsPhantom
-        && (entry.TakesAllTasks || AreAllStatedJobs || !simulator.Observers.IsService(task));
+        && (entry.TakesAllTasks || AreAllStatedJobs || !observers.IsService(task));
 
     private Entry EntryOf(Framework framework)
     {
@@ -253,7 +255,7 @@ internal sealed class JobAccounts(Simulator simulator)
 
     private void ForgetRemoved()
     {
-        var table = simulator.FrameworkTable;
+        var table = Cluster.FrameworkTable;
         var present = table.Known.Count + table.Unrecovered.Count;
         if (_entries.Count <= 2 * (present + RemovedFrameworksMax))
         {
@@ -268,7 +270,7 @@ internal sealed class JobAccounts(Simulator simulator)
     /// <summary>A framework that has lost its id still has its lost jobs to retry.</summary>
     private bool GoesOnUnderNewId(Entry old)
     {
-        var wasRemoved = simulator.FrameworkTable.Completed
+        var wasRemoved = Cluster.FrameworkTable.Completed
             .Any(framework => framework.Id == old.Id && !framework.HasLeft);
         return old.Account.Finished is not null || (wasRemoved && old.Account.Lost.Any());
     }

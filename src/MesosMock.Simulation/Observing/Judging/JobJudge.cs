@@ -2,14 +2,14 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>The part of a <see cref="Judge"/> that is about jobs. It applies <see cref="JobRules"/>
 /// to what the account shows since the framework was steady before the failure.</summary>
-internal sealed class JobJudge(Presence presence, Simulator simulator)
+internal sealed class JobJudge(Presence presence, Observers observers)
 {
     private const int NamesMax = 100;
     private const int AwaitedMax = 64;
     private const int AppsMax = 4;
 
     // What happened until this moment belongs to an earlier test.
-    private Instant _since = simulator.Now;
+    private Instant _since = observers.Cluster.Now;
     private Instant? _steadyAt;
     private Instant? _failedAt;
     private bool _wasBusy;
@@ -34,7 +34,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private TimeSpan? _awaitsExitUntil;
     private FlowJudge? _flow;
 
-    public JobAccount Account => simulator.Observers.Jobs.Of(presence.Framework);
+    public JobAccount Account => observers.Jobs.Of(presence.Framework);
 
     /// <summary>What keeps the framework from being steady; null for nothing.</summary>
     public Problem? Problem { get; private set; }
@@ -78,6 +78,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// does at its end belongs to the failure.</summary>
     public bool IsWatching => AwaitsFlow || WatchesEnds;
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     /// <summary>What <see cref="IsWatching"/> waits for, and for how long.</summary>
     public string DescribeWatch()
     {
@@ -116,7 +118,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private bool WatchesEnds =>
         (_awaited is not null && Now < _watchesUntil) || Now < _awaitsExitUntil;
 
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
+    private TimeSpan Now => observers.RealTime.Now;
 
     private TimeSpan Timeout => _design.Timeout ?? Steadiness.RecoveryTimeout;
 
@@ -127,8 +129,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private JobRules Rules => new(Account, _design, _failedAt)
     {
         WasBusy = _wasBusy,
-        Speed = simulator.Clock.Speed,
-        LimitsOnAt = simulator.Observers.TimeLimits.OnAt,
+        Speed = Cluster.Clock.Speed,
+        LimitsOnAt = observers.TimeLimits.OnAt,
     };
 
     private JobProblems Problems => new(Rules, presence);
@@ -144,7 +146,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// </param>
     public void BeginTest(bool isOfWholeWork)
     {
-        Forget(simulator.Now);
+        Forget(Cluster.Now);
         _keepsFinished |= isOfWholeWork;
         if (_keepsFinished)
         {
@@ -153,7 +155,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         if (isOfWholeWork)
         {
-            simulator.Observers.Jobs.TakeAllTasks(presence.Framework);
+            observers.Jobs.TakeAllTasks(presence.Framework);
         }
     }
 
@@ -178,22 +180,22 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     /// <summary>A failure has begun, or has taken a step.</summary>
     public void OnStep()
     {
-        _wasBusy = _failedAt is null ? Account.IsBusy(simulator.Now) : _wasBusy;
+        _wasBusy = _failedAt is null ? Account.IsBusy(Cluster.Now) : _wasBusy;
         var mayKnowMore = _flow is null or { HasPace: false, Difference: null };
         if (FollowsFlow && (mayKnowMore || (_failedAt is null && _flow is { IsOpen: false })))
         {
-            _flow = FlowJudge.Begin(Account, _design, simulator);
+            _flow = FlowJudge.Begin(Account, _design, observers);
         }
 
         _flow?.OnStep();
-        _failedAt ??= simulator.Now;
+        _failedAt ??= Cluster.Now;
         _steadyAt = null;
         _awaited = null;
     }
 
     public void OnSteady()
     {
-        _steadyAt = simulator.Now;
+        _steadyAt = Cluster.Now;
         if (_doubtful is [])
         {
             _lostFor = TimeSpan.Zero;
@@ -266,7 +268,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     {
         if (expectation.AreAllTasksJobs)
         {
-            simulator.Observers.Jobs.TakeAllTasks(presence.Framework);
+            observers.Jobs.TakeAllTasks(presence.Framework);
         }
 
         CountWait(unhindered);
@@ -401,7 +403,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
             _lostFor += unhindered;
         }
 
-        if (simulator.Observers.TimeLimits.AreOff)
+        if (observers.TimeLimits.AreOff)
         {
             _waited = TimeSpan.Zero;
             _lostFor = TimeSpan.Zero;
@@ -411,8 +413,8 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
     private bool EndsInTime(ClusterTask task)
     {
         const double Median = 0.5;
-        var planned = task.Plan?.RunFor ?? simulator.Ratios.DelayTaskNextState;
-        var limit = Timeout * simulator.Clock.Speed;
+        var planned = task.Plan?.RunFor ?? Cluster.Ratios.DelayTaskNextState;
+        var limit = Timeout * Cluster.Clock.Speed;
         return planned.Sample(Median) < limit
             || (task.Process is not null && Account.RunTime < limit);
     }
@@ -431,7 +433,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
 
         if (_steadyAt is null || WatchesEnds)
         {
-            _watchedUntil = simulator.Now;
+            _watchedUntil = Cluster.Now;
         }
     }
 
@@ -459,7 +461,7 @@ internal sealed class JobJudge(Presence presence, Simulator simulator)
         if (!isStillLost && _waitedFor?.LostAt is { } lostAt)
         {
             // The wait of a job that has run again does not count against the next one.
-            _lostFor = Durations.Min(_lostFor, (simulator.Now - lostAt) / simulator.Clock.Speed);
+            _lostFor = Durations.Min(_lostFor, (Cluster.Now - lostAt) / Cluster.Clock.Speed);
         }
 
         IsQueued = oldest is not null && _lostFor < Timeout && Account.Waits.IsQueued(oldest);

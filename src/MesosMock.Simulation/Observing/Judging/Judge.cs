@@ -10,7 +10,7 @@ namespace MesosMock.Simulation.Judging;
 /// </summary>
 internal sealed class Judge
 {
-    private readonly Simulator _simulator;
+    private readonly Observers _observers;
     private readonly Presence _presence;
     private readonly TaskKinds _kinds;
     private readonly StatedHealth _health;
@@ -29,19 +29,19 @@ internal sealed class Judge
     private List<ClusterTask> _liveJobs = [];
 
     public Judge(
-        Framework framework, JudgeSettings expected, Simulator simulator, HealthHistory history)
+        Framework framework, JudgeSettings expected, Observers observers, HealthHistory history)
     {
-        _simulator = simulator;
-        _presence = new(framework, simulator);
+        _observers = observers;
+        _presence = new(framework, observers);
         _presence.Poll(mayChangeId: false);
-        _kinds = new(_presence, simulator);
-        _health = new(simulator);
-        _excuses = new(_presence, simulator);
-        Answers = new(_presence, simulator);
-        _recorder = new(history, simulator);
-        Jobs = new(_presence, simulator);
-        Evidence = new(_presence, Answers, simulator);
-        _tasks = new TaskSurvey(framework, simulator, IsService);
+        _kinds = new(_presence, observers);
+        _health = new(observers);
+        _excuses = new(_presence, observers);
+        Answers = new(_presence, observers);
+        _recorder = new(history, observers);
+        Jobs = new(_presence, observers);
+        Evidence = new(_presence, Answers, observers);
+        _tasks = new TaskSurvey(framework, observers.Cluster, IsService);
         Expect(expected, learnsAnew: false);
         _changedAt = Now;
     }
@@ -109,7 +109,7 @@ internal sealed class Judge
     /// <summary>When the oldest of the present problems began, on the scale of <see cref="Now"/>;
     /// null without one.</summary>
     public TimeSpan? OldestSince =>
-        Now - ((_simulator.Now - FindBeginnings().Min()) / _simulator.Clock.Speed);
+        Now - ((Cluster.Now - FindBeginnings().Min()) / Cluster.Clock.Speed);
 
     /// <summary>How many services ran at the last poll.</summary>
     public int Running => _tasks.Running;
@@ -150,7 +150,7 @@ internal sealed class Judge
 
     private bool MayGiveUp => !ExpectsWholeJob && Expectation.MayFinish;
 
-    private ServiceAccount Account => _simulator.Observers.ServicesOf(Framework);
+    private ServiceAccount Account => _observers.ServicesOf(Framework);
 
     private string Name => Framework.Info.Name;
 
@@ -161,6 +161,8 @@ internal sealed class Judge
 
     private IEnumerable<string> Undone => Jobs.Owed.Union(_liveJobs.Select(job => job.Info.Name));
 
+    private IClusterFacts Cluster => _observers.Cluster;
+
     /// <summary>Sets what the judge expects in a new test, which is not to blame for anything so
     /// far.</summary>
     public void Expect(JudgeSettings expected, bool learnsAnew)
@@ -170,7 +172,7 @@ internal sealed class Judge
         Jobs.BeginTest(ExpectsWholeJob);
         Jobs.FollowsFlow = !expected.HasRunUndisturbed;
         Steady = Steady is { } steady && !learnsAnew
-            ? CreateWorkload(steady.Baseline.From(_simulator.Now))
+            ? CreateWorkload(steady.Baseline.From(Cluster.Now))
             : null;
     }
 
@@ -198,7 +200,7 @@ internal sealed class Judge
     {
         var launches = _tasks.Services.Select(task => task.LaunchedAt);
         var lastChange = launches.Append(Framework.RegisteredAt).Max();
-        _recorder.AssumeCalm((_simulator.Now - lastChange) / _simulator.Clock.Speed);
+        _recorder.AssumeCalm((Cluster.Now - lastChange) / Cluster.Clock.Speed);
     }
 
     /// <summary>Takes the framework's workload at the last poll as its baseline.</summary>
@@ -228,7 +230,7 @@ internal sealed class Judge
         var steady = SetBaseline(learnsWork);
 
         steady.AssumeStart(earlier, _tasks, IsWorkStated);
-        var realAge = (_simulator.Now - Framework.RegisteredAt) / _simulator.Clock.Speed;
+        var realAge = (Cluster.Now - Framework.RegisteredAt) / Cluster.Clock.Speed;
         _calls.EstimateUsual(Framework.Metrics.AllCalls, realAge, steady.Replicas);
         Problem = FindRecentChange(Design.CalmTime);
         Doubt = null;
@@ -307,7 +309,7 @@ internal sealed class Judge
 
     private void UpdateExpectation()
     {
-        var options = _simulator.Options;
+        var options = Cluster.Options;
         var stated = Expected.Design is { } own ? options.Changes.ApplyTo(own) : options.Design;
         var services = Steady?.Replicas ?? _tasks.Services.Count;
         _kinds.Update(Expected, Expected.IsBystander ? new() : stated, services);
@@ -347,7 +349,7 @@ internal sealed class Judge
         var followsTasks = !HasStatedHealth || ExpectsWholeJob;
         var haveTasksChanged = followsTasks && _tasks.RunningFingerprint != runningBefore;
         var hasChanged = _presence.Stream != streamBefore || haveTasksChanged;
-        var isStopped = host.IsStopped || (_simulator.Breakpoints.IsStopped && !host.SkipsStop);
+        var isStopped = host.IsStopped || (Cluster.IsAtBreakpoint && !host.SkipsStop);
         if (hasChanged || absence is not null || isStopped)
         {
             RestartCalmTime();
@@ -394,7 +396,7 @@ internal sealed class Judge
 
         // A task that has finished may show that the framework runs jobs.
         var before = _tasks;
-        _tasks = new TaskSurvey(Framework, _simulator, IsService);
+        _tasks = new TaskSurvey(Framework, Cluster, IsService);
         _kinds.Observe(_tasks, isLearning: Steady is null);
         UpdateExpectation();
 
@@ -466,7 +468,7 @@ internal sealed class Judge
         var ofHealth = HasStatedHealth ? _health.FindProblem(Name) : null;
         if (ofHealth is not null && Problem is not { IsOfStatedHealth: true })
         {
-            Account.UnhealthyAt = _simulator.Now;
+            Account.UnhealthyAt = Cluster.Now;
         }
 
         var passed = Doubt is { IsOfRatio: true } ? _recorder.Ran : _recorder.Unhindered;
@@ -485,7 +487,7 @@ internal sealed class Judge
     {
         Answers.Learn();
         _kinds.Learn(Expected.IgnoresJobs);
-        _tasks = new TaskSurvey(Framework, _simulator, IsService);
+        _tasks = new TaskSurvey(Framework, Cluster, IsService);
         if (_health.FindProblem(Name) is { } unhealthy)
         {
             RestartCalmTime();
@@ -573,7 +575,7 @@ internal sealed class Judge
     private ExpectedWork SetBaseline(bool learnsWork)
     {
         var workload = CreateWorkload(
-            ServiceBaseline.Take(Framework, _tasks.Services, IsService, learnsWork, _simulator));
+            ServiceBaseline.Take(Framework, _tasks.Services, IsService, learnsWork, _observers));
         Steady = workload;
         UpdateExpectation();
         OnSteady();
@@ -582,7 +584,7 @@ internal sealed class Judge
     }
 
     private ExpectedWork CreateWorkload(ServiceBaseline baseline) =>
-        new(baseline, _presence, _simulator) { Services = { StatedReplicas = Design.Replicas } };
+        new(baseline, _presence, _observers) { Services = { StatedReplicas = Design.Replicas } };
 
     private void OnSteady()
     {

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 /// The judges of all frameworks, for stories and waits. They compare each framework with how it was
 /// before an action. The oldest framework is the one under test.
 /// </summary>
-internal sealed class Judges(Simulator simulator)
+internal sealed class Judges(Observers observers)
 {
     // With more frameworks than this, the judges compare only task counts, not which work the tasks
     // do.
@@ -15,15 +15,15 @@ internal sealed class Judges(Simulator simulator)
     private const int CensusCost = 20;
 
     private readonly List<WatchedFramework> _watched = [];
-    private readonly WorkGlance _glance = new(simulator);
+    private readonly WorkGlance _glance = new(observers);
     private TimeSpan _nextPollAt;
 
     // The judge of the tested framework after that has left, until another framework subscribes.
     private Judge? _departed;
 
-    public AwaitedFramework Awaited => field ??= new(simulator, this);
+    public AwaitedFramework Awaited => field ??= new(observers, this);
 
-    public HealthLines Lines => field ??= new(simulator, this);
+    public HealthLines Lines => field ??= new(observers, this);
 
     /// <summary>The worst weak or failed verdict since the last action on a framework that a
     /// failure has hit, other than the one under test; null for none.</summary>
@@ -37,10 +37,10 @@ internal sealed class Judges(Simulator simulator)
     /// <summary>The judges that waits may use.</summary>
     public IEnumerable<Judge> ForWaits => ServesWaits ? All : [];
 
-    public PollPauses Pauses => simulator.Observers.Pauses;
+    public PollPauses Pauses => observers.Pauses;
 
     public bool IsSmallEnoughForCensus =>
-        simulator.FrameworkTable.Known.Count <= CensusFrameworksMax
+        Cluster.FrameworkTable.Known.Count <= CensusFrameworksMax
         && Pauses.Cost <= Steadiness.CensusTasksMax;
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
@@ -54,18 +54,20 @@ internal sealed class Judges(Simulator simulator)
 
     /// <summary>Whether a sentence must say which framework it is about.</summary>
     public bool AreSeveral => Owners.AreSeveral(
-        simulator.FrameworkTable.Names.Concat(All.Select(judge => judge.Framework.Info.Name)));
+        Cluster.FrameworkTable.Names.Concat(All.Select(judge => judge.Framework.Info.Name)));
 
     /// <summary>The framework under test; null without one.</summary>
     public Framework? Tested => All.FirstOrDefault()?.Framework
-        ?? simulator.FrameworkTable.Known.FirstOrDefault(known => known.HasSubscribed);
+        ?? Cluster.FrameworkTable.Known.FirstOrDefault(known => known.HasSubscribed);
 
     /// <summary>Its judge, also after it has left; null without one.</summary>
     public Judge? TestedJudge => All.FirstOrDefault() ?? _departed;
 
     /// <summary>Whether enough time has passed for the judges to poll again without slowing the
     /// cluster.</summary>
-    public bool MayPoll => simulator.Observers.RealTime.Now >= _nextPollAt;
+    public bool MayPoll => observers.RealTime.Now >= _nextPollAt;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <inheritdoc cref="Decision.IsLate"/>
     public bool IsLate(Predicate<Judge> isMeant) =>
@@ -132,7 +134,7 @@ internal sealed class Judges(Simulator simulator)
     /// subscribed. When it comes back, it must replace what it has lost meanwhile.</summary>
     public void WatchAbsentFramework()
     {
-        var framework = simulator.FrameworkTable.Known
+        var framework = Cluster.FrameworkTable.Known
             .LastOrDefault(known => known is { HasSubscribed: true, Tasks.Count: > 0 });
         if (_watched is [] && framework is not null)
         {
@@ -149,7 +151,7 @@ internal sealed class Judges(Simulator simulator)
             return false;
         }
 
-        var present = simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer);
+        var present = Cluster.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer);
         return present is null ? absent.UnregisteredAt is not null : present.Id != absent.Id;
     }
 
@@ -167,7 +169,7 @@ internal sealed class Judges(Simulator simulator)
 
         if (Tested is not { } framework)
         {
-            return new(Framework: null, SeenWork.Of(simulator.Options));
+            return new(Framework: null, SeenWork.Of(Cluster.Options));
         }
 
         return new(framework.Id, _glance.Take(framework));
@@ -238,7 +240,7 @@ internal sealed class Judges(Simulator simulator)
         foreach (var judge in All)
         {
             judge.TakesCensus = takesCensus;
-            judge.Poll(simulator.Observers.Scheduler.FactsFor(judge));
+            judge.Poll(observers.Scheduler.FactsFor(judge));
         }
 
         // Drop departed frameworks that are not to blame: while a verdict stays unclear, any number
@@ -285,7 +287,7 @@ internal sealed class Judges(Simulator simulator)
     {
         var unhurried = Pauses.Uncapped * (IsSmallEnoughForCensus ? CensusCost : 1);
         var pause = ServesWaits ? Pauses.OfVerdicts : unhurried;
-        _nextPollAt = simulator.Observers.RealTime.Now + pause;
+        _nextPollAt = observers.RealTime.Now + pause;
     }
 
     /// <summary>The judge of the waits, so that a story and a wait agree. Null if it still misses a
@@ -307,7 +309,7 @@ internal sealed class Judges(Simulator simulator)
         var isKeptForWaits = watched.Judge == Awaited.Judge;
         if (watched.HasFailed || isKeptForWaits || expected != watched.Judge.Expected)
         {
-            watched.Judge = new Judge(framework, expected, simulator, new HealthHistory());
+            watched.Judge = new Judge(framework, expected, observers, new HealthHistory());
         }
 
         watched.HasFailed = false;
@@ -332,7 +334,7 @@ internal sealed class Judges(Simulator simulator)
     private void AddNewFrameworks(bool learnsWork)
     {
         var judged = All.Select(judge => judge.Framework.Id).ToHashSet();
-        foreach (var framework in simulator.FrameworkTable.Known)
+        foreach (var framework in Cluster.FrameworkTable.Known)
         {
             if (framework.CanAnswer && !judged.Contains(framework.Id))
             {
@@ -345,7 +347,7 @@ internal sealed class Judges(Simulator simulator)
 
     private WatchedFramework Watch(Framework framework, bool learnsWork)
     {
-        var judge = new Judge(framework, SettingsOf(framework), simulator, new HealthHistory());
+        var judge = new Judge(framework, SettingsOf(framework), observers, new HealthHistory());
         judge.AssumeBaseline(learnsWork);
         _watched.Add(new WatchedFramework(judge));
         return _watched[^1];
@@ -371,7 +373,7 @@ internal sealed class Judges(Simulator simulator)
         }
 
         watched.FollowOldestProblem();
-        var limits = simulator.Observers.TimeLimits;
+        var limits = observers.TimeLimits;
         var since = limits.AreOff ? watched.Since : Durations.Max(watched.Since, limits.OnSince);
         var question = new RecoveryQuestion(since, limits.OfStories, VerdictPolicy.WholeFailure);
         var decision = Recovery.Decide(watched.Judge.History, question);

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>Finds obstacles in the mock that keep a framework from fixing a problem.</summary>
-internal sealed class Obstacles(Framework framework, Simulator simulator)
+internal sealed class Obstacles(Framework framework, Observers observers)
 {
     // The most distinct resource sizes of missing tasks that are checked against the agents' free
     // resources.
@@ -30,13 +30,15 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// <summary>Whether the framework has launched a task since it was last steady.</summary>
     public bool HasLaunched { get; init; }
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     /// <param name="problem">A problem that is not final.</param>
     /// <param name="tasks">The framework's tasks.</param>
     /// <param name="findUnplaced">Finds the last tasks of the work that is missing.</param>
     /// <returns>Null if the framework could fix the problem.</returns>
     public Doubt? Find(Problem problem, TaskSurvey tasks, Func<List<ClusterTask>> findUnplaced)
     {
-        if (simulator.Breakpoints.IsStopped)
+        if (Cluster.IsAtBreakpoint)
         {
             // A paused cluster excuses every problem, since the framework may be stopped in a
             // debugger.
@@ -87,7 +89,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             .DistinctBy(task => (task.Resources.Quantities, HomeOf(task)))
             .Take(SizesMax)
             .ToList();
-        var active = simulator.AgentTable.All
+        var active = Cluster.AgentTable.All
             .Where(agent => agent is { IsReachable: true, IsDeactivated: false });
         var withRoom = active.Where(agent => HasRoom(agent, samples, countsAsFree: AnyOffer));
         Agent? firstBlocked = null;
@@ -106,7 +108,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return DescribeObstacle(firstBlocked);
         }
 
-        if (simulator.ResourcePressure.Shortage is not null
+        if (Cluster.Shortage is not null
             && active.Any(agent => Fits(agent, samples, agent.Unallocated, AnyOffer)))
         {
             return Doubt.OfShortage(samples.Count > 0 ? samples[0].Info.Name : "a task");
@@ -178,7 +180,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
     private Doubt? FindNoLeader()
     {
-        var masters = simulator.Masters;
+        var masters = Cluster.Masters;
         if (masters.HasLeader)
         {
             return null;
@@ -186,7 +188,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
         // Tell a blocked election from a master failover, which ends by itself and needs no advice
         // to heal it.
-        var isBlocked = masters.Group.OutagesOfElection > 0;
+        var isBlocked = masters.IsElectionBlocked;
         return new(DoubtKind.NoLeader, EndLine: isBlocked ? Doubt.HealAll : null);
     }
 
@@ -195,7 +197,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         // A fault that ends running tasks excuses the framework only if it has tried to relaunch
         // one.
         var relevant = HasLaunched ? needs : needs & ~Blocks.Running;
-        var blockingRule = simulator.Faults.Rules.FirstOrDefault(IsBlocking);
+        var blockingRule = Cluster.Faults.Rules.FirstOrDefault(IsBlocking);
         return blockingRule is null ? FindServiceRatio(relevant) : Doubt.Of(blockingRule);
 
         bool IsBlocking(FaultRule rule) =>
@@ -211,9 +213,9 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
             return null;
         }
 
-        var excusedFor = BackoffMax * simulator.Clock.Speed;
-        var hitting = simulator.SettingOverrides.ServiceDraws.FirstOrDefault(
-            draws => draws.LastHit is { } hit && hit >= Since && simulator.Now - hit < excusedFor);
+        var excusedFor = BackoffMax * Cluster.Clock.Speed;
+        var hitting = Cluster.SettingOverrides.ServiceDraws.FirstOrDefault(
+            draws => draws.LastHit is { } hit && hit >= Since && Cluster.Now - hit < excusedFor);
         return hitting is not null && MayBackOff(framework.Succession.Open)
             ? Doubt.OfRatio(hitting.Ratio.Name)
             : null;
@@ -223,14 +225,14 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// that.</summary>
     private bool MayBackOff(IEnumerable<ClusterTask> ended)
     {
-        var lost = ended.Where(task => task.OverAt >= Since && simulator.Observers.IsService(task));
-        return lost.All(task => simulator.Now - task.OverAt < PauseAfter(task));
+        var lost = ended.Where(task => task.OverAt >= Since && observers.IsService(task));
+        return lost.All(task => Cluster.Now - task.OverAt < PauseAfter(task));
 
         TimeSpan PauseAfter(ClusterTask task)
         {
-            var isOlderThanCause = task.LaunchedAt < simulator.Observers.Stories.RepeatsSince;
+            var isOlderThanCause = task.LaunchedAt < observers.Stories.RepeatsSince;
             var pause = task.Replaces is null || isOlderThanCause ? RetryTime : BackoffMax;
-            return pause * simulator.Clock.Speed;
+            return pause * Cluster.Clock.Speed;
         }
     }
 
@@ -259,7 +261,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         var hitsEveryAttempt =
             rule.Options is { Probability: >= 1, Every: null, Cooldown.Ticks: 0 };
         var excusedFor = hitsEveryAttempt ? BackoffMax : RetryTime;
-        var isRecent = simulator.Now - hit < excusedFor * simulator.Clock.Speed;
+        var isRecent = Cluster.Now - hit < excusedFor * Cluster.Clock.Speed;
 
         // A fault that hits every attempt excuses the framework indefinitely, unless it ends
         // running tasks: only a task's end is a sure signal to retry.
@@ -269,12 +271,12 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
     private Doubt? FindSlowClock(Problem problem)
     {
-        if (simulator.Clock.IsPaused)
+        if (Cluster.Clock.IsPaused)
         {
             return new(DoubtKind.ClockChanged, "paused", "time resume");
         }
 
-        var speed = simulator.Clock.Speed;
+        var speed = Cluster.Clock.Speed;
         var speedNeeded = problem.EndsByItself ? 1 : SpeedMin;
         if (speed >= speedNeeded)
         {
@@ -286,11 +288,11 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
 
     private Doubt? FindSlowStart(Problem problem)
     {
-        var ratios = simulator.Ratios;
+        var ratios = Cluster.Ratios;
         var start = ratios.DelayTaskStaging.Sample(Median)
             + ratios.DelayTaskStarting.Sample(Median)
             + ratios.DelayTaskNextState.Sample(Median);
-        var isSlow = start > StartTimeMax * simulator.Clock.Speed;
+        var isSlow = start > StartTimeMax * Cluster.Clock.Speed;
         var awaitsStart = problem.Kind == ProblemKind.TaskStarting || problem.IsOfStatedHealth;
         return awaitsStart && isSlow
             ? new(DoubtKind.FaultActive, $"a delay of {SpanText.Rough(start)} for each start")
@@ -302,7 +304,7 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     /// do.</param>
     /// <param name="countsAsFree">Whether the resources of an offer count as free.</param>
     private bool HasRoom(Agent agent, List<ClusterTask> tasks, Func<Offer, bool> countsAsFree) =>
-        Fits(agent, tasks, simulator.Allocator.FreeOf(agent), countsAsFree);
+        Fits(agent, tasks, Cluster.Offers.FreeOf(agent), countsAsFree);
 
     private bool Fits(
         Agent agent, List<ClusterTask> tasks, ResourceSet free, Func<Offer, bool> countsAsFree)
@@ -329,13 +331,13 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
         }
 
         var role = framework.FindRole(task.Role);
-        return role is null || Eligibility.FindMismatch(role, agent, simulator.Options) is null;
+        return role is null || Eligibility.FindMismatch(role, agent, Cluster.Options) is null;
     }
 
     /// <returns>Null unless the mock withholds the agent from the framework. A quota does not
     /// count, since the framework may have used it up itself.</returns>
     private RoleSubscription? FindBlockedRole(Agent agent) => framework.Roles.Find(role =>
-        simulator.Allocator.FindCause(role, agent) is NoOfferCause.Withheld
+        Cluster.Offers.FindCause(role, agent) is NoOfferCause.Withheld
             or NoOfferCause.AwaitingAgents or NoOfferCause.NotWhitelisted or NoOfferCause.Fault
             or NoOfferCause.OffersStopped);
 
@@ -345,15 +347,15 @@ internal sealed class Obstacles(Framework framework, Simulator simulator)
     private Doubt DescribeObstacle(Agent agent)
     {
         var words = FindBlockedRole(agent) is { } role
-            ? new OfferReasons(simulator).WordsOf(role, agent)
+            ? observers.ExplainOffers().WordsOf(role, agent)
             : NoOfferText.OfHeld(
-                agent.Offers.First(offer => offer.Framework != framework), simulator.Now);
+                agent.Offers.First(offer => offer.Framework != framework), Cluster.Now);
         return new(DoubtKind.NoOffers, framework.Info.Name, words.EndLine) { Detail = words.Text };
     }
 
     private string FindWayToRoom()
     {
-        foreach (var agent in simulator.AgentTable.All)
+        foreach (var agent in Cluster.AgentTable.All)
         {
             var isOutOfService = !agent.IsReachable || agent.IsDeactivated;
             if (isOutOfService && agent.IsPresent && !agent.IsReplaced)

@@ -5,16 +5,16 @@ internal static class OutageDetection
 {
     /// <returns>Null unless the doubt is about an undetected outage, and the master's timeout for
     /// it runs out before the agent returns.</returns>
-    public static Instant? Find(Doubt? doubt, Simulator simulator)
+    public static Instant? Find(Doubt? doubt, IClusterFacts cluster)
     {
         if (doubt is not { Kind: DoubtKind.NotDetected })
         {
             return null;
         }
 
-        var agent = simulator.AgentTable.All.FirstOrDefault(
+        var agent = cluster.AgentTable.All.FirstOrDefault(
             one => one.IsOutOfContact && SelectorMatcher.ShortIdOf(one) == doubt.Subject);
-        return agent is null ? null : Find(agent.View, simulator.Masters.GivesUpAt);
+        return agent is null ? null : Find(agent.View, cluster.Masters.GivesUpAt);
     }
 
     /// <returns>Null unless a timeout of the master runs out before the agent returns.</returns>

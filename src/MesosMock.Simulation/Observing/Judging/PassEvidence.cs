@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>Collects what a pass of one framework could not verify since the last action.</summary>
-internal sealed class PassEvidence(Presence presence, Responsiveness answers, Simulator simulator)
+internal sealed class PassEvidence(Presence presence, Responsiveness answers, Observers observers)
 {
     private long _launchesAtAction = -1;
     private long _subscriptionsAtAction = long.MaxValue;
@@ -41,7 +41,7 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
         }
 
         var hasJobs = hasOnlyJobs || tasks.Jobs is not [];
-        if (hasJobs && simulator.Observers.Jobs.Of(Framework).AreAlike)
+        if (hasJobs && observers.Jobs.Of(Framework).AreAlike)
         {
             clauses.Add(JudgementText.AlikeJobs);
         }
@@ -53,7 +53,7 @@ internal sealed class PassEvidence(Presence presence, Responsiveness answers, Si
             clauses.Add(JudgementText.CanLaunch);
         }
 
-        clauses.AddRange(simulator.Observers.Health?.FindUnverified(Framework) ?? []);
+        clauses.AddRange(observers.Health?.FindUnverified(Framework) ?? []);
         OfLastPass = [.. clauses.Distinct()];
     }
 

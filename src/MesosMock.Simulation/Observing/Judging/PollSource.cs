@@ -2,14 +2,16 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Begins the polls of one history with what is the same for any framework: the time,
 /// the standstills since the last poll, and the injected failures.</summary>
-internal sealed class PollSource(Simulator simulator)
+internal sealed class PollSource(Observers observers)
 {
-    private TimeSpan _lost = simulator.Observers.RealTime.Lost;
-    private TimeSpan _stalled = simulator.Observers.RealTime.Stalled;
+    private TimeSpan _lost = observers.RealTime.Lost;
+    private TimeSpan _stalled = observers.RealTime.Stalled;
     private TimeSpan _skipped;
 
     /// <summary>The present on the scale of <see cref="Poll.At"/>.</summary>
-    public TimeSpan Now => simulator.Observers.RealTime.Now - _skipped;
+    public TimeSpan Now => observers.RealTime.Now - _skipped;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>Leaves some of the time since the last poll out of the history, because the user
     /// had stopped the cluster.</summary>
@@ -17,14 +19,14 @@ internal sealed class PollSource(Simulator simulator)
 
     public Poll Take()
     {
-        var time = simulator.Observers.RealTime;
-        var failures = simulator.Observers.Failures.State;
+        var time = observers.RealTime;
+        var failures = observers.Failures.State;
         var poll = new Poll(Now)
         {
             Lost = time.Lost - _lost,
             Stall = time.Stalled - _stalled,
             Failures = failures,
-            StepDueAt = Now + failures.Planned?.FindDelay(simulator),
+            StepDueAt = Now + failures.Planned?.FindDelay(Cluster),
         };
         _lost = time.Lost;
         _stalled = time.Stalled;
@@ -35,11 +37,11 @@ internal sealed class PollSource(Simulator simulator)
     /// none.</summary>
     public LintError? FindLintError(string framework)
     {
-        var errors = simulator.Observers.Linter?.View.From(Severity.Error) ?? [];
+        var errors = observers.Linter?.View.From(Severity.Error) ?? [];
         var newest = errors.Where(IsOwn).MaxBy(finding => finding.LastEntry);
         return newest is null ? null : new(newest.LastEntry, newest.Rule, newest.Message);
 
         bool IsOwn(Finding finding) => finding.Framework == framework
-            || simulator.FrameworkTable.Known.All(known => known.Info.Name != finding.Framework);
+            || Cluster.FrameworkTable.Known.All(known => known.Info.Name != finding.Framework);
     }
 }

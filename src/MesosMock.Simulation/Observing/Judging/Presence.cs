@@ -1,11 +1,11 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>Tracks a framework across its streams and ids, and says why it is absent.</summary>
-internal sealed class Presence(Framework framework, Simulator simulator)
+internal sealed class Presence(Framework framework, Observers observers)
 {
     private Framework[] _namesakes = [];
     private long? _frameworksSeen;
-    private TimeSpan _presentAt = simulator.Observers.RealTime.Now;
+    private TimeSpan _presentAt = observers.RealTime.Now;
     private TimeSpan _standstillWhenPresent;
     private bool _hasNewId;
     private bool _mayHaveTimedOutInDebugger;
@@ -28,7 +28,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     /// <summary>The framework's launches at the last poll before its newest stream.</summary>
     public long LaunchesBeforeStream { get; private set; }
 
-    public TimeSpan AbsentFor => simulator.Observers.RealTime.Now - _presentAt;
+    public TimeSpan AbsentFor => observers.RealTime.Now - _presentAt;
 
     /// <summary>
     /// Whether the framework was removed regardless of its behaviour, so that it needs a new id: by
@@ -37,10 +37,12 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     /// </summary>
     public bool IsRemovedByOthers => IsRemoved && !Framework.HasLeft && !HasTimedOutByItself;
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     /// <summary>The labels for ids of the framework's tasks. A name of work stays as it is.
     /// </summary>
     public TaskLabel[] LabelsOf(params IEnumerable<string> ids) =>
-        [.. ids.Select(id => simulator.Journal.TaskNames.Find(id, Framework))];
+        [.. ids.Select(id => Cluster.Journal.TaskNames.Find(id, Framework))];
 
     private bool IsRemoved => Framework.UnregisteredAt is not null;
 
@@ -50,17 +52,17 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         Framework.HasTimedOut && !HasMockStoodStillSincePresent && !_mayHaveTimedOutInDebugger;
 
     private bool HasMockStoodStillSincePresent =>
-        simulator.Observers.RealTime.Standstill > _standstillWhenPresent;
+        observers.RealTime.Standstill > _standstillWhenPresent;
 
     /// <param name="mayChangeId">Whether the framework loses nothing by changing its id.</param>
     /// <returns>Why the framework is not present under its earlier id; null if it is.</returns>
     public Problem? Poll(bool mayChangeId)
     {
-        Follow(simulator.FrameworkTable.Known.Find(Framework.Id) ?? Framework);
+        Follow(Cluster.FrameworkTable.Known.Find(Framework.Id) ?? Framework);
 
         // Without a failover timeout, a framework is removed however fast it is.
         _mayHaveTimedOutInDebugger = Framework is { HasTimedOut: true, Info.FailoverTimeout: > 0 }
-            && (_mayHaveTimedOutInDebugger || simulator.Observers.TimeLimits.AreOff);
+            && (_mayHaveTimedOutInDebugger || observers.TimeLimits.AreOff);
         if (!IsListening() && FindSuccessor() is { } successor)
         {
             if (mayChangeId || IsRemovedByOthers || IsTakenOver)
@@ -78,19 +80,19 @@ internal sealed class Presence(Framework framework, Simulator simulator)
             return DescribeAbsence(mayChangeId);
         }
 
-        _presentAt = simulator.Observers.RealTime.Now;
-        _standstillWhenPresent = simulator.Observers.RealTime.Standstill;
-        if (_frameworksSeen != simulator.FrameworkTable.Seen)
+        _presentAt = observers.RealTime.Now;
+        _standstillWhenPresent = observers.RealTime.Standstill;
+        if (_frameworksSeen != Cluster.FrameworkTable.Seen)
         {
-            _frameworksSeen = simulator.FrameworkTable.Seen;
-            var known = simulator.FrameworkTable.Known;
+            _frameworksSeen = Cluster.FrameworkTable.Seen;
+            var known = Cluster.FrameworkTable.Known;
             _namesakes = [.. known.Where(other => other.Info.Name == Name)];
         }
 
         return null;
     }
 
-    public bool IsListening() => Stream is not null && !simulator.Faults.Shapes.IsSilent(Stream);
+    public bool IsListening() => Stream is not null && !Cluster.Faults.IsSilent(Stream);
 
     private void Follow(Framework record)
     {
@@ -99,7 +101,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
         Framework = record;
         if (record.StreamId is { } stream)
         {
-            IsTakenOver = simulator.InternalStreams.Contains(stream);
+            IsTakenOver = Cluster.IsInternal(stream);
         }
 
         Stream = IsTakenOver ? null : record.StreamId;
@@ -114,7 +116,7 @@ internal sealed class Presence(Framework framework, Simulator simulator)
     /// <summary>A framework of the same name that has subscribed since this framework went
     /// away.</summary>
     private Framework? FindSuccessor() =>
-        simulator.FrameworkTable.Known.FirstOrDefault(IsSuccessor);
+        Cluster.FrameworkTable.Known.FirstOrDefault(IsSuccessor);
 
     private bool IsSuccessor(Framework other)
     {

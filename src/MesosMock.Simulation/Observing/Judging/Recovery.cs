@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>
 /// Decides whether a framework has recovered. <see cref="Decide"/> is a pure function of a history
-/// and a question: it has no simulator, no clock and no story. An instance lasts for one call.
+/// and a question: it has no cluster, no clock and no story. An instance lasts for one call.
 /// </summary>
 internal sealed class Recovery
 {

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Judging;
 /// hangs or is suspended; then it leaves offers and updates without any call. A framework that has
 /// been seen to hold offers, or to answer slowly, need not answer before its verdict.
 /// </summary>
-internal sealed class Responsiveness(Presence presence, Simulator simulator)
+internal sealed class Responsiveness(Presence presence, Observers observers)
 {
     /// <summary>A framework that keeps an offer for this long without a failure does so by design.
     /// </summary>
@@ -41,14 +41,16 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
 
     private FrameworkMetrics Metrics => Framework.Metrics;
 
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
+    private TimeSpan Now => observers.RealTime.Now;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     public static bool HasUnansweredOffers(Framework framework) =>
         framework.Metrics.HasOffersSinceLastCall && framework.Offers.Count > 0;
 
-    public static bool HasUnansweredUpdates(Framework framework, Simulator simulator) =>
+    public static bool HasUnansweredUpdates(Framework framework, IClusterFacts cluster) =>
         framework.Metrics.HasUpdatesSinceLastCall
-        && simulator.PendingStatuses.Views.Any(wait => wait.FrameworkId == framework.Id);
+        && cluster.PendingStatuses.Views.Any(wait => wait.FrameworkId == framework.Id);
 
     /// <summary>Whether a fault may have kept a question from a framework, or its answer from the
     /// master.</summary>
@@ -87,11 +89,11 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         }
 
         // An offer also grows old while the mock or the framework stands still.
-        var time = simulator.Observers.RealTime;
+        var time = observers.RealTime;
         var ran = Now - time.Lost;
         if (_oldest?.Offer != offer)
         {
-            var age = (simulator.Now - offer.MadeAt) / simulator.Clock.Speed;
+            var age = (Cluster.Now - offer.MadeAt) / Cluster.Clock.Speed;
             _oldest = (offer, ran - Durations.Max(TimeSpan.Zero, age - time.Stalled - time.Lost));
         }
 
@@ -103,7 +105,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     {
         UpdateOffers();
         var isAsked = presence.IsListening()
-            && (HasUnansweredOffers(Framework) || HasUnansweredUpdates(Framework, simulator));
+            && (HasUnansweredOffers(Framework) || HasUnansweredUpdates(Framework, Cluster));
         if (_silence is { } silence && (!isAsked || silence.Calls != Metrics.CallsButSubscribe))
         {
             // One late answer is enough, or a framework with a slow loop would never be calm.
@@ -117,7 +119,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         }
         else
         {
-            _answeredAt = simulator.Now;
+            _answeredAt = Cluster.Now;
         }
     }
 
@@ -135,7 +137,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         }
 
         // After long filters, the first offers that a hung framework ignores come late.
-        if (simulator.Now - failedAt < Steadiness.RecoveryTimeout * simulator.Clock.Speed)
+        if (Cluster.Now - failedAt < Steadiness.RecoveryTimeout * Cluster.Clock.Speed)
         {
             return FindUnansweredOffers() is { Damage: Damage.Dead } late ? late : null;
         }
@@ -146,9 +148,9 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
 
     public Problem? FindLateAcknowledgement()
     {
-        var limit = Steadiness.AcknowledgementTime * simulator.Clock.Speed;
-        var late = simulator.PendingStatuses.Views
-            .TakeWhile(wait => simulator.Now - wait.Since > limit)
+        var limit = Steadiness.AcknowledgementTime * Cluster.Clock.Speed;
+        var late = Cluster.PendingStatuses.Views
+            .TakeWhile(wait => Cluster.Now - wait.Since > limit)
             .FirstOrDefault(wait => wait.FrameworkId == Framework.Id);
         if (late is null)
         {
@@ -164,12 +166,12 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
     /// <param name="unchangedFor">The real time since the last change of its services.</param>
     public Problem? FindOpenAcknowledgement(TimeSpan unchangedFor)
     {
-        var age = Durations.Max(unchangedFor - AnswerTime, AnswerTime) * simulator.Clock.Speed;
-        var isOpen = simulator.PendingStatuses.Views
-            .TakeWhile(wait => simulator.Now - wait.Since >= age)
+        var age = Durations.Max(unchangedFor - AnswerTime, AnswerTime) * Cluster.Clock.Speed;
+        var isOpen = Cluster.PendingStatuses.Views
+            .TakeWhile(wait => Cluster.Now - wait.Since >= age)
             .Any(wait => wait.FrameworkId == Framework.Id
                 && !(wait.Since <= Framework.ReregisteredAt)
-                && !simulator.Faults.Rules.Any(rule => rule.LastFiredAt >= wait.Since));
+                && !Cluster.Faults.Rules.Any(rule => rule.LastFiredAt >= wait.Since));
 
         return isOpen
             ? new(ProblemKind.RecentChange, Framework.Info.Name)
@@ -240,7 +242,7 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
             ? Framework.Offers.First.MadeAt
             : _answeredAt;
 
-        return simulator.Faults.Rules.Any(rule => MayHaveSwallowedMessage(rule, Framework, since));
+        return Cluster.Faults.Rules.Any(rule => MayHaveSwallowedMessage(rule, Framework, since));
     }
 
     private bool MustAnswer()
@@ -248,8 +250,8 @@ internal sealed class Responsiveness(Presence presence, Simulator simulator)
         // A framework that has just launched, or has never declined, may hold its next offers.
         var hasAnswered = Framework.Launches > _launchesAtStep
             || Metrics is { OffersDeclined: 0, HasCalledSinceSubscribe: true };
-        var mayHold = hasAnswered && !HasUnansweredUpdates(Framework, simulator);
-        return !mayHold && !simulator.Faults.Rules.Any(
+        var mayHold = hasAnswered && !HasUnansweredUpdates(Framework, Cluster);
+        return !mayHold && !Cluster.Faults.Rules.Any(
             rule => MayHaveSwallowedMessage(rule, Framework, _answeredAt));
     }
 }

@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Decides whether a failed job is "waiting" for its retry or "lost". It waits for a
 /// quarter of the time limit, and for all of it while jobs that were launched later run.</summary>
-internal sealed class RetryWaits(Simulator simulator)
+internal sealed class RetryWaits(Observers observers)
 {
     private readonly Queue<JobLaunch> _longWaits = new();
 
@@ -23,17 +23,19 @@ internal sealed class RetryWaits(Simulator simulator)
     public IEnumerable<JobLaunch> LongWaits => _longWaits;
 
     private TimeSpan Patience =>
-        Limits.TimeForPass(simulator.Options.Design) * simulator.Clock.Speed;
+        Limits.TimeForPass(Cluster.Options.Design) * Cluster.Clock.Speed;
 
     private bool MayWait =>
-        simulator.Options.Design.RetriesJobs is not false
-        && simulator.Observers.Scheduler.View is not { State: SchedulerState.Exited };
+        Cluster.Options.Design.RetriesJobs is not false
+        && observers.Scheduler.View is not { State: SchedulerState.Exited };
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>A judge has found that the framework cannot retry a job now.</summary>
     public void OnHindered()
     {
         _overdueUntil = FindOverdueUntil();
-        _hinderedAt = simulator.Now;
+        _hinderedAt = Cluster.Now;
     }
 
     /// <summary>The framework has launched a job while another one is lost.</summary>
@@ -49,7 +51,7 @@ internal sealed class RetryWaits(Simulator simulator)
         launch.PlaceAtEnd = _launches;
         if (_ahead.Remove(launch))
         {
-            _aheadUntil = simulator.Now;
+            _aheadUntil = Cluster.Now;
         }
     }
 
@@ -57,9 +59,9 @@ internal sealed class RetryWaits(Simulator simulator)
     /// </summary>
     public void OnBack(JobLaunch lost)
     {
-        var waited = (simulator.Now - lost.LostAt).GetValueOrDefault();
+        var waited = (Cluster.Now - lost.LostAt).GetValueOrDefault();
         var returned = lost.Job.Launches.LastOrDefault(
-            launch => launch.Fate == JobFate.Running && launch.BackAt == simulator.Now);
+            launch => launch.Fate == JobFate.Running && launch.BackAt == Cluster.Now);
         lost.Wait = new(waited, JobsAhead: _launches - lost.PlaceAtEnd, returned?.State);
         if (waited >= Patience && IsQueued(lost))
         {
@@ -80,7 +82,7 @@ internal sealed class RetryWaits(Simulator simulator)
     {
         var view = account.View;
         if (view is not { Lost: > 0 } || !MayWait
-            || simulator.FrameworkTable.Completed.Any(gone => gone.Id == framework))
+            || Cluster.FrameworkTable.Completed.Any(gone => gone.Id == framework))
         {
             return view;
         }
@@ -97,12 +99,12 @@ internal sealed class RetryWaits(Simulator simulator)
 
     private Instant FindOverdueUntil()
     {
-        var now = simulator.Now;
+        var now = Cluster.Now;
         var isBusy = _ahead.Count > 0 || now - _aheadUntil < Patience;
-        var limit = simulator.Options.Design.Timeout ?? Steadiness.RecoveryTimeout;
-        var wait = isBusy ? limit * simulator.Clock.Speed : Patience;
+        var limit = Cluster.Options.Design.Timeout ?? Steadiness.RecoveryTimeout;
+        var wait = isBusy ? limit * Cluster.Clock.Speed : Patience;
         var until = now + -wait;
-        var hasHadTime = until >= _hinderedAt && until >= simulator.Observers.TimeLimits.OnAt;
+        var hasHadTime = until >= _hinderedAt && until >= observers.TimeLimits.OnAt;
         return hasHadTime && until > _overdueUntil ? until : _overdueUntil;
     }
 }

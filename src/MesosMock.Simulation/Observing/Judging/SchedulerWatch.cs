@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>The state of the framework's process, which the simulator's host reports to the
 /// observers before each turn. Like real time, it does not affect the simulation.</summary>
-internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
+internal sealed class SchedulerWatch(Observers observers, Judges judges)
 {
     // A framework that gives up may take this long to leave and to exit.
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(5);
@@ -22,7 +22,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
     public string? Name { get; private set; }
 
     /// <summary>Whether any framework is subscribed now.</summary>
-    public bool HasSubscriber => simulator.FrameworkTable.Known.Any(known => known.CanAnswer);
+    public bool HasSubscriber => Cluster.FrameworkTable.Known.Any(known => known.CanAnswer);
 
     /// <summary>The mock's command-line flags about the framework; null if none is given.</summary>
     public FrameworkFlags? Flags { get; set; }
@@ -35,12 +35,14 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
 
     /// <summary>Whether a simulated custom executor has just sent TASK_STARTING, which the real one
     /// may never do, and nothing else has happened that would explain a crash.</summary>
-    public bool MayCrashAtStarting => !_hasTaskEnded && simulator.Observers.Failures.IsEmpty
-        && simulator.Observers.RealTime.Now - _startingSentAt <= ReactionTime;
+    public bool MayCrashAtStarting => !_hasTaskEnded && observers.Failures.IsEmpty
+        && observers.RealTime.Now - _startingSentAt <= ReactionTime;
 
-    private IEnumerable<Judge> OwnJudges => judges.All.Append(simulator.Observers.Awaited.Judge)
+    private IEnumerable<Judge> OwnJudges => judges.All.Append(observers.Awaited.Judge)
         .OfType<Judge>()
         .Where(judge => judge.Framework.Info.Name == Name);
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     public void Update(SchedulerView? view)
     {
@@ -51,7 +53,7 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         }
 
         // After a replay's fresh start, another framework may be back before the process is.
-        Name ??= simulator.FrameworkTable.Known.Where(known => known.CanAnswer)
+        Name ??= Cluster.FrameworkTable.Known.Where(known => known.CanAnswer)
             .Select(known => known.Info.Name)
             .FirstOrDefault(name => name == (Played?.Framework ?? name));
     }
@@ -74,10 +76,10 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
             return;
         }
 
-        var task = simulator.FrameworkTable.FindByStream(stream)?.Tasks.Find(status.TaskId);
+        var task = Cluster.FrameworkTable.FindByStream(stream)?.Tasks.Find(status.TaskId);
         if (task is { Executor.IsDefault: false, Process: null })
         {
-            _startingSentAt = simulator.Observers.RealTime.Now;
+            _startingSentAt = observers.RealTime.Now;
         }
     }
 
@@ -119,10 +121,10 @@ internal sealed class SchedulerWatch(Simulator simulator, Judges judges)
         }
 
         // A framework has no judge before the first action or wait for steady.
-        return simulator.FrameworkTable.Known
+        return Cluster.FrameworkTable.Known
             .Where(framework => framework.Info.Name == Name)
             .SelectMany(framework => framework.Tasks)
             .Where(Steadiness.IsLive)
-            .Any(simulator.Observers.IsService);
+            .Any(observers.IsService);
     }
 }

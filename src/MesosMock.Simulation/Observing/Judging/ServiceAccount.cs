@@ -88,19 +88,19 @@ internal sealed class ServiceAccount(Framework framework)
     /// launched more than that since.</summary>
     public int? CountAfterKill(string app) => _liveByApp.GetValueOrDefault(app).AfterKill;
 
-    public void OnLaunch(ClusterTask task, Simulator simulator)
+    public void OnLaunch(ClusterTask task, Observers observers)
     {
-        task.IsLaunchedAmidFailure = IsAmidFailure(simulator);
-        if (!MayBeService(task, simulator))
+        task.IsLaunchedAmidFailure = IsAmidFailure(observers);
+        if (!MayBeService(task, observers))
         {
             return;
         }
 
-        var now = simulator.Now;
+        var now = observers.Cluster.Now;
         if (task.Replaces is null)
         {
             var pause = (now - GrewAt).GetValueOrDefault();
-            var isOneStart = pause < Steadiness.RecoveryTimeout * simulator.Clock.Speed;
+            var isOneStart = pause < Steadiness.RecoveryTimeout * observers.Cluster.Clock.Speed;
             LongestPause = isOneStart ? Durations.Max(LongestPause, pause) : TimeSpan.Zero;
             HasGrownAmidFailure = task.IsLaunchedAmidFailure;
             GrewAt = now;
@@ -121,12 +121,12 @@ internal sealed class ServiceAccount(Framework framework)
             // A new master is silent about the tasks of an awaited agent, which is no loss.
             var isAway =
                 older.Place != TaskPlace.Tracked && older.Agent.Status != AgentStatus.Awaited;
-            Close(older, isIntended: true, simulator);
+            Close(older, isIntended: true, observers);
             Open(new(older, task, now)
             {
                 IsReturn = back is not null || isAway || IsAtRisk(older),
                 HasOnlySeemedLost = back?.HasOnlySeemedLost ?? true,
-                MayBeUnaware = MayBeUnawareOf(older, simulator),
+                MayBeUnaware = MayBeUnawareOf(older, observers.Cluster),
             });
         }
 
@@ -138,23 +138,23 @@ internal sealed class ServiceAccount(Framework framework)
     }
 
     /// <summary>The master has listed a task, or has changed its state.</summary>
-    public void OnChanged(ClusterTask task, Simulator simulator)
+    public void OnChanged(ClusterTask task, Observers observers)
     {
         _hasFinishedJob |= task is { State: TaskState.Finished, IsAccounted: true };
         if (!Steadiness.IsLive(task))
         {
-            OnOver(task, simulator);
+            OnOver(task, observers);
         }
         else if (task is { IsInServiceAccount: false, IsKillAsked: false }
-            && MayBeService(task, simulator))
+            && MayBeService(task, observers))
         {
             var isBack = task.OverAt is not null || task.IsReplaced;
             if (isBack)
             {
-                OnReturn(task, simulator.Now, isOnlyTold: false);
+                OnReturn(task, observers.Cluster.Now, isOnlyTold: false);
             }
 
-            if (isBack || task.IsInherited || task.LaunchedAt < simulator.Now)
+            if (isBack || task.IsInherited || task.LaunchedAt < observers.Cluster.Now)
             {
                 Enter(task);
             }
@@ -162,7 +162,7 @@ internal sealed class ServiceAccount(Framework framework)
     }
 
     /// <summary>A task has ended, or the master has lost it.</summary>
-    public void OnOver(ClusterTask task, Simulator simulator)
+    public void OnOver(ClusterTask task, Observers observers)
     {
         if (!task.IsInServiceAccount)
         {
@@ -171,7 +171,7 @@ internal sealed class ServiceAccount(Framework framework)
 
         var copy = FindCopy(task);
         Leave(task);
-        Close(task, isIntended: task.State == TaskState.Finished, simulator);
+        Close(task, isIntended: task.State == TaskState.Finished, observers);
         if (copy is { IsReturn: true, HasOnlySeemedLost: false } && copy.Newer == task)
         {
             // The KILL for the task that has come back may be on its way.
@@ -180,7 +180,7 @@ internal sealed class ServiceAccount(Framework framework)
 
         if (task is not { State: TaskState.Finished, IsAccounted: true })
         {
-            OnHit(simulator.Now);
+            OnHit(observers.Cluster.Now);
         }
     }
 
@@ -202,23 +202,23 @@ internal sealed class ServiceAccount(Framework framework)
     }
 
     /// <summary>The first KILL for a task has come.</summary>
-    public void OnKill(ClusterTask task, Simulator simulator)
+    public void OnKill(ClusterTask task, Observers observers)
     {
         if (!task.IsInServiceAccount)
         {
             return;
         }
 
-        var now = simulator.Now;
+        var now = observers.Cluster.Now;
         var duplicateSince = Duplicates.FindSince(task);
         Leave(task);
-        var copy = FindCopy(task) is { } own && Explains(own, now, simulator)
+        var copy = FindCopy(task) is { } own && Explains(own, now, observers)
             ? own
-            : FindReturnOfApp(task, simulator);
-        Close(task, isIntended: true, simulator);
+            : FindReturnOfApp(task, observers);
+        Close(task, isIntended: true, observers);
         if (copy is { IsReturn: true })
         {
-            Close(copy.Older, isIntended: true, simulator);
+            Close(copy.Older, isIntended: true, observers);
         }
         else if (IsAtRisk(task))
         {
@@ -226,7 +226,7 @@ internal sealed class ServiceAccount(Framework framework)
         }
         else if (!HasLostPodMember(task))
         {
-            var kill = DescribeKill(task, copy, simulator) with { DuplicateSince = duplicateSince };
+            var kill = DescribeKill(task, copy, observers) with { DuplicateSince = duplicateSince };
             Keep(_kills, kill, kept => (kept.At, kept.Task));
             if (_liveByApp.TryGetValue(task.App, out var count))
             {
@@ -259,7 +259,7 @@ internal sealed class ServiceAccount(Framework framework)
 
     /// <summary>When something last happened that is no reason to touch a task: a broken stream,
     /// an agent's restart or a repeated update; null if never.</summary>
-    public Instant? FindInterruption(Simulator simulator) => simulator.Faults.Rules
+    public Instant? FindInterruption(IClusterFacts cluster) => cluster.Faults.Rules
         .Where(rule => rule.Fault is UpdateDuplicate)
         .Select(rule => rule.LastFiredAt)
         .Append(_interruptedAt)
@@ -267,21 +267,21 @@ internal sealed class ServiceAccount(Framework framework)
 
     /// <summary>Whether the framework may not know that a new task runs, since its stream has
     /// broken or a fault has held up a message.</summary>
-    public bool MayBeUnawareOf(ClusterTask task, Simulator simulator) =>
-        _subscribedAt >= task.LaunchedAt || MayBeMisledAbout(task, simulator);
+    public bool MayBeUnawareOf(ClusterTask task, IClusterFacts cluster) =>
+        _subscribedAt >= task.LaunchedAt || MayBeMisledAbout(task, cluster);
 
     /// <summary>Whether a fault may have held up a message at a task's launch, or since.</summary>
-    public bool MayBeMisledAbout(ClusterTask task, Simulator simulator) =>
-        simulator.Faults.Rules.Where(rule => rule.Fault is not MasterFailover).Any(
+    public bool MayBeMisledAbout(ClusterTask task, IClusterFacts cluster) =>
+        cluster.Faults.Rules.Where(rule => rule.Fault is not MasterFailover).Any(
             rule => rule is { Fault: not UpdateDuplicate, LastFiredAt: { } firedAt }
                 && (firedAt >= task.LaunchedAt || MayStillHinder(rule, firedAt, task.LaunchedAt)));
 
     private static bool HasLostPodMember(ClusterTask task) =>
         (task.Group ?? []).Any(member => member.OverAt is not null && !member.IsKillAsked);
 
-    private static TimeSpan ReactionTime(Simulator simulator) =>
-        Durations.Max(Steadiness.LearningTime, 2 * simulator.Options.Design.CalmTime)
-            * simulator.Clock.Speed;
+    private static TimeSpan ReactionTime(IClusterFacts cluster) =>
+        Durations.Max(Steadiness.LearningTime, 2 * cluster.Options.Design.CalmTime)
+            * cluster.Clock.Speed;
 
     /// <summary>A fault of calls or of a stream may act long after it has fired, but not on a later
     /// stream.</summary>
@@ -291,39 +291,40 @@ internal sealed class ServiceAccount(Framework framework)
 
     /// <summary>A returned task without a replacement is like any other once its framework has
     /// taken it back.</summary>
-    private bool Explains(ServiceCopy copy, Instant now, Simulator simulator) =>
+    private bool Explains(ServiceCopy copy, Instant now, Observers observers) =>
         copy.Newer is not null || copy.HasOnlySeemedLost
-        || now - copy.From < ReactionTime(simulator)
-        || (_subscribedAt > copy.From && now - _subscribedAt < ReactionTime(simulator))
-        || !simulator.Observers.TimeLimits.WereOnFor(ReactionTime(simulator));
+        || now - copy.From < ReactionTime(observers.Cluster)
+        || (_subscribedAt > copy.From && now - _subscribedAt < ReactionTime(observers.Cluster))
+        || !observers.TimeLimits.WereOnFor(ReactionTime(observers.Cluster));
 
     /// <summary>A task with a run time may be a service until one such task has finished.</summary>
-    private bool MayBeService(ClusterTask task, Simulator simulator) =>
-        !_hasFinishedJob || simulator.Options.Design.Replicas is not null
-        || simulator.Observers.IsService(task);
+    private bool MayBeService(ClusterTask task, Observers observers) =>
+        !_hasFinishedJob || observers.Cluster.Options.Design.Replicas is not null
+        || observers.IsService(task);
 
     /// <summary>A failure is over when its story and a test's wait have their verdicts. Without a
     /// wait, it is over after the usual time limit.</summary>
-    private bool IsAmidFailure(Simulator simulator) => simulator.Observers.Failures.IsFollowing
-        || (simulator.Now - FailedAt < Steadiness.RecoveryTimeout * simulator.Clock.Speed
-            && !(simulator.Observers.Awaited.JudgedAt > FailedAt));
+    private bool IsAmidFailure(Observers observers) => observers.Failures.IsFollowing
+        || (observers.Cluster.Now - FailedAt
+            < Steadiness.RecoveryTimeout * observers.Cluster.Clock.Speed
+            && !(observers.Awaited.JudgedAt > FailedAt));
 
-    private ServiceKill DescribeKill(ClusterTask task, ServiceCopy? copy, Simulator simulator) =>
-        new(task, simulator.Now)
+    private ServiceKill DescribeKill(ClusterTask task, ServiceCopy? copy, Observers observers) =>
+        new(task, observers.Cluster.Now)
         {
             Copy = copy,
             WasStuck = task.RanAt is null
-                && simulator.Now - task.LaunchedAt >= ReactionTime(simulator),
-            IsAmidFailure = IsAmidFailure(simulator),
+                && observers.Cluster.Now - task.LaunchedAt >= ReactionTime(observers.Cluster),
+            IsAmidFailure = IsAmidFailure(observers),
             FollowsHit = _launchesAtHit == framework.Launches
-                || simulator.Now - _hitAt < ReactionTime(simulator),
-            InterruptedAt = FindInterruption(simulator),
-            MayBeUnaware = MayBeUnawareOf(task, simulator),
+                || observers.Cluster.Now - _hitAt < ReactionTime(observers.Cluster),
+            InterruptedAt = FindInterruption(observers.Cluster),
+            MayBeUnaware = MayBeUnawareOf(task, observers.Cluster),
         };
 
     /// <summary>Among equal tasks, the framework may kill any one for a task that has come back.
     /// </summary>
-    private ServiceCopy? FindReturnOfApp(ClusterTask task, Simulator simulator)
+    private ServiceCopy? FindReturnOfApp(ClusterTask task, Observers observers)
     {
         var node = HasOpenReturn ? _returnsByApp.GetValueOrDefault(task.App)?.Last : null;
         for (var count = 0; node is not null && count < SearchedMax; count++)
@@ -331,7 +332,8 @@ internal sealed class ServiceAccount(Framework framework)
             var copy = node.Value;
             var mayBeMeant = framework.Succession.LastingSign != WorkSign.Name
                 || copy.Older.Info.Name == task.Info.Name;
-            var isOpen = copy.Older.Agent.IsReachable && Explains(copy, simulator.Now, simulator);
+            var isOpen = copy.Older.Agent.IsReachable
+                && Explains(copy, observers.Cluster.Now, observers);
             if (mayBeMeant && isOpen)
             {
                 return copy;
@@ -426,7 +428,7 @@ internal sealed class ServiceAccount(Framework framework)
         }
     }
 
-    private void Close(ClusterTask task, bool isIntended, Simulator simulator)
+    private void Close(ClusterTask task, bool isIntended, Observers observers)
     {
         if (_openCopies.Count == 0 || !_openCopies.Remove(task, out var copy))
         {
@@ -449,9 +451,9 @@ internal sealed class ServiceAccount(Framework framework)
         }
 
         // A framework can kill a copy only while it is subscribed, and not in a debugger.
-        Instant?[] starts = [copy.From, _subscribedAt, simulator.Observers.TimeLimits.OnAt];
-        var length = framework.CanAnswer ? simulator.Now - starts.Max() : TimeSpan.Zero;
-        copy.Length = length / Math.Max(1, simulator.Clock.Speed);
+        Instant?[] starts = [copy.From, _subscribedAt, observers.TimeLimits.OnAt];
+        var length = framework.CanAnswer ? observers.Cluster.Now - starts.Max() : TimeSpan.Zero;
+        copy.Length = length / Math.Max(1, observers.Cluster.Clock.Speed);
         copy.IsEndedByKill = isIntended;
         var isRoutine = copy.IsReturn
             ? isIntended && copy.Length < ServiceCopy.KillTime

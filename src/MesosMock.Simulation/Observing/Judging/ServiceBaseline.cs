@@ -39,25 +39,27 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
     /// <param name="services">Its live services.</param>
     /// <param name="isService">Tells services from jobs.</param>
     /// <param name="learnsWork">Whether to learn which tasks do the same work.</param>
-    /// <param name="simulator">The cluster.</param>
+    /// <param name="observers">The cluster's observers.</param>
     public static ServiceBaseline Take(
         Framework framework,
         List<ClusterTask> services,
         Func<ClusterTask, bool> isService,
         bool learnsWork,
-        Simulator simulator)
+        Observers observers)
     {
-        var now = simulator.Now;
-        var account = simulator.Observers.ServicesOf(framework);
-        var census = learnsWork ? new WorkCensus(simulator, IsOfPresentWork) : null;
+        var now = observers.Cluster.Now;
+        var account = observers.ServicesOf(framework);
+        var census = learnsWork ? new WorkCensus(observers.Cluster, IsOfPresentWork) : null;
         var baseline = new ServiceBaseline(account, now)
         {
-            Agents = services is [] ? [] : simulator.AgentTable.All.Where(IsActive).ToHashSet(),
+            Agents = services is []
+                ? []
+                : observers.Cluster.AgentTable.All.Where(IsActive).ToHashSet(),
             Known = census?.ToKnownWork(),
             Naming = census?.Naming,
         };
 
-        return baseline.Count(framework, services, isService, simulator);
+        return baseline.Count(framework, services, isService, observers.Cluster);
 
         bool IsOfPresentWork(ClusterTask task) =>
             task.Framework.Id == framework.Id && isService(task)
@@ -77,7 +79,7 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
         Framework framework,
         IEnumerable<ClusterTask> services,
         Func<ClusterTask, bool> isService,
-        Simulator simulator)
+        IClusterFacts cluster)
     {
         var wanted = services.Where(IsWanted).ToLookup(task => task.App);
         var ofWanted = Account.Kills.Where(kill => kill.DuplicateSince is null).ToList();
@@ -85,7 +87,7 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
 
         // An earlier failure has lost these, and the framework may still replace them.
         var owed = framework.Succession.Unreplaced.Where(isService).ToLookup(task => task.App);
-        var pause = Steadiness.LearningTime * simulator.Clock.Speed;
+        var pause = Steadiness.LearningTime * cluster.Clock.Speed;
         var justKilled = ofWanted.Where(kill => At - kill.At < pause && isService(kill.Task));
         var names = wanted.Select(app => app.Key)
             .Union(owed.Select(app => app.Key))
@@ -106,7 +108,7 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
                 Unhealthy = tasks.Where(task => task.Healthy is false).ToHashSet(),
             };
 
-            return WithOwnChanges(app, [.. kills[name]], simulator);
+            return WithOwnChanges(app, [.. kills[name]], cluster);
         }
     }
 
@@ -124,11 +126,11 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
 
     /// <summary>Allows for an upgrade or a rolling restart that is under way.</summary>
     private AppBaseline WithOwnChanges(
-        AppBaseline app, List<ServiceKill> kills, Simulator simulator)
+        AppBaseline app, List<ServiceKill> kills, IClusterFacts cluster)
     {
-        var pause = Steadiness.LearningTime * simulator.Clock.Speed;
-        var recently = Steadiness.RecoveryTimeout * simulator.Clock.Speed;
-        var stated = simulator.Options.Design.Of(app.Name);
+        var pause = Steadiness.LearningTime * cluster.Clock.Speed;
+        var recently = Steadiness.RecoveryTimeout * cluster.Clock.Speed;
+        var stated = cluster.Options.Design.Of(app.Name);
         var restarts = stated.ReplacesHealthyTasks is true || stated.Versions > AppVersions.Fixed
             || kills.Exists(kill => kill.Task.IsReplaced);
         var awaited = kills.FindAll(kill => !kill.Task.IsReplaced && At - kill.At < pause);

@@ -5,7 +5,8 @@ namespace MesosMock.Simulation.Judging;
 /// <summary>The part of a <see cref="Judge"/> that is about services. It applies
 /// <see cref="ServiceRules"/> to the differences from one baseline, and times those that the
 /// framework may still end. Another moment needs another instance.</summary>
-internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, Simulator simulator)
+internal sealed class ServiceJudge(
+    ServiceBaseline baseline, Presence presence, IClusterFacts cluster)
 {
     // A verdict lists no more differences than this; the worst come first.
     private const int DifferencesMax = 16;
@@ -238,7 +239,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             }
             else
             {
-                Baseline.Account.Duplicates.Add(difference.Tasks, simulator.Now);
+                Baseline.Account.Duplicates.Add(difference.Tasks, cluster.Now);
             }
         }
     }
@@ -273,7 +274,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
         AppBaseline Grow(AppState app) => AppBaseline.Of(app.Name, app.Live) with
         {
             Most = Math.Max(app.Before.Most, app.Live.Count),
-            IsOnEachAgent = app.Live.Count > 1 && app.IsOnEach(simulator.AgentTable.All),
+            IsOnEachAgent = app.Live.Count > 1 && app.IsOnEach(cluster.AgentTable.All),
             Unhealthy = app.Before.Unhealthy,
         };
     }
@@ -303,7 +304,7 @@ internal sealed class ServiceJudge(ServiceBaseline baseline, Presence presence, 
             var lasting = _lasting.GetValueOrDefault(key);
             if (lasting is null or { IsPresent: false, Ruling.Kind: RulingKind.Slow })
             {
-                _lasting[key] = new(difference, ruling, simulator.Now);
+                _lasting[key] = new(difference, ruling, cluster.Now);
                 continue;
             }
 

@@ -34,9 +34,9 @@ internal sealed record Ruling(RulingKind Kind, Problem? Problem)
 /// <param name="Baseline">The earlier moment.</param>
 /// <param name="Design">What the user has stated.</param>
 /// <param name="Framework">The framework.</param>
-/// <param name="Simulator">The cluster.</param>
+/// <param name="Cluster">The cluster.</param>
 internal sealed record ServiceRules(
-    ServiceBaseline Baseline, FrameworkDesign Design, Framework Framework, Simulator Simulator)
+    ServiceBaseline Baseline, FrameworkDesign Design, Framework Framework, IClusterFacts Cluster)
 {
     private const int NamesMax = 20;
 
@@ -235,7 +235,7 @@ internal sealed record ServiceRules(
 
         // A task that was only unreachable again may have got its KILL since, and a fault may have
         // refused or lost a KILL.
-        var mayHaveLostKill = Simulator.Faults.Rules.Any(
+        var mayHaveLostKill = Cluster.Faults.Rules.Any(
             rule => rule.Definition.Target == FaultTargetKind.Call && rule.LastFiredAt >= copy.From
                 && rule.LastFiredAt - copy.From < ServiceCopy.KillTime);
         if (copy.IsEndedByKill || copy.Older.IsKillAsked || mayHaveLostKill)
@@ -253,7 +253,7 @@ internal sealed record ServiceRules(
         var app = copied.App;
         var older = copied.Tasks[0];
         var newer = copied.Tasks[1];
-        var isInterrupted = Hits == 0 && Account.FindInterruption(Simulator) >= Baseline.At;
+        var isInterrupted = Hits == 0 && Account.FindInterruption(Cluster) >= Baseline.At;
         var mayBeStarting = !app.Before.HasOwnNames && Baseline.MayGrow;
         var isNextReplica = MayHaveSeveral(app, stated)
             || (mayBeStarting && (!isInterrupted || Baseline.Apps.Count == 1));
@@ -415,7 +415,7 @@ internal sealed record ServiceRules(
     {
         // A broken stream hides a launch, but explains none that nothing had called for.
         var wasUncalledFor = kill.Task is { Replaces: null, IsLaunchedAmidFailure: true }
-            && !Baseline.MayGrow && !Account.MayBeMisledAbout(kill.Task, Simulator);
+            && !Baseline.MayGrow && !Account.MayBeMisledAbout(kill.Task, Cluster);
         var isStray = kill.WasStuck || (IsNew(kill.Task) && kill.MayBeUnaware && !wasUncalledFor)
             || (Baseline.MayGrow && app.Before.Tasks is []);
         var isOfCopy = kill.Copy is { Newer.IsLaunchedAmidFailure: true } && app.Before.HasOwnNames
@@ -431,10 +431,10 @@ internal sealed record ServiceRules(
     public bool MayBeStarting(AppState app) => Baseline.MayGrow
         && (Baseline.Apps.Count == 1 || app.Before.Tasks is not [.., var newest]
             || Baseline.At - newest.LaunchedAt
-                < 2 * Steadiness.LearningTime * Simulator.Clock.Speed);
+                < 2 * Steadiness.LearningTime * Cluster.Clock.Speed);
 
     private bool IsPrompt(ServiceKill kill) =>
-        kill.Task.ReplacedAt - kill.At < Steadiness.LearningTime * Simulator.Clock.Speed;
+        kill.Task.ReplacedAt - kill.At < Steadiness.LearningTime * Cluster.Clock.Speed;
 
     /// <summary>Whether a task had not run yet at the baseline.</summary>
     private bool IsNew(ClusterTask task) =>
@@ -453,7 +453,7 @@ internal sealed record ServiceRules(
     private bool MayRestartAllKilled() => Account.FullApps.All(
         app => Design.Of(app).ReplacesHealthyTasks is true);
 
-    private bool IsOnEachAgent(AppState app) => app.IsOnEach(Simulator.AgentTable.All);
+    private bool IsOnEachAgent(AppState app) => app.IsOnEach(Cluster.AgentTable.All);
 
     private static Ruling Ask(Problem problem, Question question) =>
         new(RulingKind.UnclearIfItLasts, problem with { Question = question });

@@ -12,7 +12,7 @@ internal readonly record struct Silence(TimeSpan Since, Instant Began);
 /// debugger and a hang look the same, so a silence fails no framework. The framework's line shows
 /// it, and an export may leave its time out. It can change a verdict when the time limits are off:
 /// the linter withdraws its timed findings, and a scenario waits for its end.</summary>
-internal sealed class Silences(Simulator simulator, Judges judges)
+internal sealed class Silences(Observers observers, Judges judges)
 {
     private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(250);
 
@@ -20,7 +20,9 @@ internal sealed class Silences(Simulator simulator, Judges judges)
     private TimeSpan _nextPollAt;
     private Instant _polledAt;
 
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
+    private TimeSpan Now => observers.RealTime.Now;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <returns>Null unless the framework is silent.</returns>
     public Silence? Find(Framework framework)
@@ -35,7 +37,7 @@ internal sealed class Silences(Simulator simulator, Judges judges)
     /// <summary>Whether a silent framework has never called, as if it did not read its stream.
     /// </summary>
     public bool IsSilentFromStart(Framework framework) =>
-        simulator.Observers.FindRefusals(framework) is { HasNeverCalled: true }
+        observers.FindRefusals(framework) is { HasNeverCalled: true }
         && Find(framework) is not null;
 
     /// <inheritdoc cref="Caller.IsAsked"/>
@@ -50,9 +52,9 @@ internal sealed class Silences(Simulator simulator, Judges judges)
         }
 
         _nextPollAt = Now + PollPause;
-        var frameworks = simulator.FrameworkTable.Known.Where(known => !known.IsPhantom);
+        var frameworks = Cluster.FrameworkTable.Known.Where(known => !known.IsPhantom);
         _callers = frameworks.Take(HealthLines.LinesMax).ToDictionary(known => known.Id, Poll);
-        _polledAt = simulator.Now;
+        _polledAt = Cluster.Now;
     }
 
     private Caller Poll(Framework framework)
@@ -73,7 +75,7 @@ internal sealed class Silences(Simulator simulator, Judges judges)
             && framework.Metrics.HasUpdatesSinceLastCall
             && judges.Lines.OwesRecovery(framework);
         caller.Silence = caller.IsAsked || owesRecovery
-            ? caller.Silence ?? new(Now, simulator.Now)
+            ? caller.Silence ?? new(Now, Cluster.Now)
             : null;
         return caller;
     }
@@ -82,18 +84,18 @@ internal sealed class Silences(Simulator simulator, Judges judges)
     /// one.</summary>
     private bool HoldsOffer(Framework framework) =>
         framework.Metrics is { HasOffersSinceLastCall: false } or { OffersDeclined: 0 }
-        && simulator.Now - framework.Offers.First?.MadeAt
-            >= Responsiveness.HoldTime * simulator.Clock.Speed;
+        && Cluster.Now - framework.Offers.First?.MadeAt
+            >= Responsiveness.HoldTime * Cluster.Clock.Speed;
 
     private bool CanAnswer(Framework framework, Caller caller)
     {
-        var process = simulator.Observers.Scheduler;
+        var process = observers.Scheduler;
         var isPaused = process.View is { IsStopped: true } && process.Name == framework.Info.Name;
         return framework is { CanAnswer: true, StreamId: { } stream }
             && !isPaused
-            && !simulator.Breakpoints.IsStopped
-            && !simulator.Faults.Shapes.IsSilent(stream)
-            && !simulator.Faults.Rules.Any(rule =>
+            && !Cluster.IsAtBreakpoint
+            && !Cluster.Faults.IsSilent(stream)
+            && !Cluster.Faults.Rules.Any(rule =>
                 Responsiveness.MayHaveSwallowedMessage(rule, framework, caller.CalledAfter));
     }
 
@@ -104,7 +106,7 @@ internal sealed class Silences(Simulator simulator, Judges judges)
             framework is { Offers.Count: > 0, Metrics: { OffersDeclined: 0, OffersAccepted: 0 } };
         return hasAnsweredNoOffer
             || (declinesAtOnce && Responsiveness.HasUnansweredOffers(framework))
-            || Responsiveness.HasUnansweredUpdates(framework, simulator);
+            || Responsiveness.HasUnansweredUpdates(framework, Cluster);
     }
 
     private sealed class Caller

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Judging;
 
 /// <summary>Evaluates the setting <c>healthy</c> and the health probe for one framework.</summary>
-internal sealed class StatedHealth(Simulator simulator)
+internal sealed class StatedHealth(Observers observers)
 {
     // After a change, only the second probe result counts: a probe already running may have queried
     // the framework before the change.
@@ -16,12 +16,14 @@ internal sealed class StatedHealth(Simulator simulator)
     private List<ClusterTask> _starting = [];
     private TimeSpan _calmTimeLeftAt;
 
-    public bool IsGiven => simulator.Options.Design.Healthy is not null || Probe is not null;
+    public bool IsGiven => Cluster.Options.Design.Healthy is not null || Probe is not null;
 
-    private ProbeResult? Probe => simulator.Observers.Probe;
+    private ProbeResult? Probe => observers.Probe;
 
     /// <summary>Whether the probe has ever found the framework healthy.</summary>
     public bool HasProbeHeld { get; private set; }
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <param name="framework">The judge's framework.</param>
     /// <param name="isTested">Whether the user's statements are about that framework.</param>
@@ -32,7 +34,7 @@ internal sealed class StatedHealth(Simulator simulator)
         HasProbeHeld |= Probe is { State: ProbeState.Healthy };
         if (isTested)
         {
-            simulator.Observers.Health?.Subject = framework;
+            observers.Health?.Subject = framework;
         }
     }
 
@@ -44,7 +46,7 @@ internal sealed class StatedHealth(Simulator simulator)
     {
         RequireRuns(1);
         _starting = tasks.Services.FindAll(Steadiness.IsBusy);
-        _calmTimeLeftAt = simulator.Observers.RealTime.Now;
+        _calmTimeLeftAt = observers.RealTime.Now;
     }
 
     /// <summary>What the judge still waits for after the framework has stayed healthy long enough;
@@ -53,7 +55,7 @@ internal sealed class StatedHealth(Simulator simulator)
     {
         // Wait for tasks launched while the framework had to stay healthy: once running, one may
         // exceed the expected count.
-        var mayStillStart = simulator.Observers.RealTime.Now - _calmTimeLeftAt < StartTimeMax;
+        var mayStillStart = observers.RealTime.Now - _calmTimeLeftAt < StartTimeMax;
         if (mayStillStart && _starting.Find(Steadiness.IsBusy) is { } task)
         {
             OnChange();
@@ -67,7 +69,7 @@ internal sealed class StatedHealth(Simulator simulator)
     /// <returns>Null if the framework is healthy, as far as is known.</returns>
     public Problem? FindProblem(string framework)
     {
-        if (simulator.Observers.Health?.FindUnmet() is { } unmet)
+        if (observers.Health?.FindUnmet() is { } unmet)
         {
             var cause = _lacksRunTime ? $"{ExpectationText.NoRunTime}; " : "";
             return new(ProblemKind.Unhealthy, framework) { Detail = cause + unmet };

@@ -34,7 +34,7 @@ internal static class Steadiness
     public static bool IsBusy(ClusterTask task) =>
         task.State is TaskState.Staging or TaskState.Starting or TaskState.Killing;
 
-    public static bool IsLive(ClusterTask task) => task.State == TaskState.Running || IsBusy(task);
+    public static bool IsLive(ClusterTask task) => task.State.IsLive();
 }
 
 /// <summary>What a caller tells its judge, beside what is stated and what the judge sees.</summary>

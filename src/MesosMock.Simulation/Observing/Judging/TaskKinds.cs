@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Judging;
 
 /// <summary>Observes one framework's tasks for its <see cref="Judging.Expectation"/>, and tells its
 /// services from its jobs accordingly.</summary>
-internal sealed class TaskKinds(Presence presence, Simulator simulator)
+internal sealed class TaskKinds(Presence presence, Observers observers)
 {
     private bool _hasFinishedJob;
 
@@ -23,7 +23,7 @@ internal sealed class TaskKinds(Presence presence, Simulator simulator)
 
     private Framework Framework => presence.Framework;
 
-    private FinishedWork Finished => simulator.Observers.FinishedWork;
+    private FinishedWork Finished => observers.FinishedWork;
 
     public bool IsService(ClusterTask task) =>
         !Expectation.AreAllTasksJobs && (TakesJobsAsServices || Finished.IsService(task));
@@ -33,14 +33,14 @@ internal sealed class TaskKinds(Presence presence, Simulator simulator)
     /// <param name="services">How many services the framework keeps running.</param>
     public void Update(JudgeSettings settings, FrameworkDesign design, int services)
     {
-        var seen = SeenWork.Of(simulator.Options) with
+        var seen = SeenWork.Of(observers.Cluster.Options) with
         {
             Services = services,
             HasOnlyJobs = HasJobs && services == 0,
             HasFinishedJob = _hasFinishedJob,
-            HasFlow = HasJobs && simulator.Observers.Jobs.Of(Framework).Flow.HasFlowed,
+            HasFlow = HasJobs && observers.Jobs.Of(Framework).Flow.HasFlowed,
             IsFollowedByOtherWork = Finished.IsFollowedByOtherWork(Framework),
-            IsProbed = !settings.IsBystander && simulator.Observers.Probe is not null,
+            IsProbed = !settings.IsBystander && observers.Probe is not null,
         };
         var expectation = Expectation.Of(design, seen);
         Expectation = settings.Kind is { } kind ? expectation.Inheriting(kind) : expectation;

@@ -8,19 +8,19 @@ internal sealed class TaskSurvey
     private const int NamesMax = 20;
 
     private readonly Framework _framework;
-    private readonly Simulator _simulator;
+    private readonly IClusterFacts _cluster;
 
     /// <param name="framework">The framework.</param>
-    /// <param name="simulator">The cluster.</param>
+    /// <param name="cluster">The cluster.</param>
     /// <param name="isService">Distinguishes services from jobs.</param>
-    public TaskSurvey(Framework framework, Simulator simulator, Func<ClusterTask, bool> isService)
+    public TaskSurvey(Framework framework, IClusterFacts cluster, Func<ClusterTask, bool> isService)
     {
         _framework = framework;
-        _simulator = simulator;
+        _cluster = cluster;
 
         // The fingerprint is a sum, so that the order of the tasks does not matter.
         Fingerprint = framework.GetHashCode() + framework.UnreachableTasks.Count;
-        foreach (var task in framework.Tasks.Concat(FindAwaited(framework, simulator)))
+        foreach (var task in framework.Tasks.Concat(FindAwaited(framework, cluster)))
         {
             Fingerprint += (long)task.GetHashCode() * NumberOfState(task);
             if (Steadiness.IsLive(task))
@@ -73,9 +73,9 @@ internal sealed class TaskSurvey
         // The failure may have ended some of the jobs by now.
         var jobs = Jobs.Where(job => job.RanAt is not null);
         var running = seen.HasOnlyJobs ? jobs.Count() : Math.Min(Running, steady.Replicas);
-        Instant[] beginnings = [_framework.RegisteredAt, _simulator.Started];
+        Instant[] beginnings = [_framework.RegisteredAt, _cluster.Started];
         var subscribed = beginnings.Max();
-        var time = (FirstLaunches.Append(subscribed).Max() - subscribed) / _simulator.Clock.Speed;
+        var time = (FirstLaunches.Append(subscribed).Max() - subscribed) / _cluster.Clock.Speed;
         return seen with
         {
             Running = running,
@@ -105,14 +105,14 @@ internal sealed class TaskSurvey
     }
 
     /// <summary>The tasks that run on agents which a new master has not heard from.</summary>
-    private static IEnumerable<ClusterTask> FindAwaited(Framework framework, Simulator simulator)
+    private static IEnumerable<ClusterTask> FindAwaited(Framework framework, IClusterFacts cluster)
     {
-        if (!simulator.Masters.IsAwaitingAgents && !simulator.Masters.IsRecovering)
+        if (!cluster.Masters.IsAwaitingAgents && !cluster.Masters.IsRecovering)
         {
             return [];
         }
 
-        return simulator.AgentTable.All
+        return cluster.AgentTable.All
             .Where(agent => agent.Status == AgentStatus.Awaited)
             .SelectMany(agent => agent.Tasks)
             .Where(task => task.Framework == framework && task.Place != TaskPlace.Tracked);

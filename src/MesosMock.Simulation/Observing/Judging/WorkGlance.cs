@@ -13,7 +13,7 @@ internal sealed record TestedWork(FrameworkId? Framework, SeenWork Work)
 
 /// <summary>Observes the present tasks of a framework that has no judge, as a judge would if a
 /// failure came now.</summary>
-internal sealed class WorkGlance(Simulator simulator)
+internal sealed class WorkGlance(Observers observers)
 {
     // A console asks with each frame, so many tasks are counted only once in this time.
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(2);
@@ -22,23 +22,23 @@ internal sealed class WorkGlance(Simulator simulator)
 
     public SeenWork Take(Framework framework)
     {
-        var now = simulator.Observers.RealTime.Now;
+        var now = observers.RealTime.Now;
         var isLarge = framework.Tasks.Count > Steadiness.CensusTasksMax;
         if (isLarge && _last is { } last && last.Framework == framework && now - last.At < Pause)
         {
             return last.Work;
         }
 
-        var finished = simulator.Observers.FinishedWork;
+        var finished = observers.FinishedWork;
         var live = framework.Tasks.Where(Steadiness.IsLive);
         var services = live.Count(task => !task.IsKillAsked && finished.IsService(task));
-        var work = SeenWork.Of(simulator.Options) with
+        var work = SeenWork.Of(observers.Cluster.Options) with
         {
             Services = services,
             HasOnlyJobs = services == 0
                 && live.Concat(framework.CompletedTasks).Any(task => !finished.IsService(task)),
             IsFollowedByOtherWork = finished.IsFollowedByOtherWork(framework),
-            IsProbed = simulator.Observers.Probe is not null,
+            IsProbed = observers.Probe is not null,
         };
         _last = (framework, now, work);
         return work;

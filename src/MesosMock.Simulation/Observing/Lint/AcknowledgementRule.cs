@@ -29,7 +29,7 @@ internal abstract class AcknowledgementRule : FrameworkRule
 
     public override void OnTick(SeenStream stream)
     {
-        if (Simulator.Masters.RefusesCallsOf(Framework.Record))
+        if (Cluster.Masters.RefusesCallsOf(Framework.Record))
         {
             // Forget the unacknowledged updates: while a fault refuses its calls, the framework may
             // have tried to acknowledge, and now waits for a resend.
@@ -57,7 +57,7 @@ internal abstract class AcknowledgementRule : FrameworkRule
     protected void OnStatusSent(string id, Bytes uuid, string state, long entry)
     {
         var isResend = _pending.TryGetValue(id, out var status) && status.Uuid == uuid;
-        if (!isResend && !Simulator.Masters.RefusesCallsOf(Framework.Record))
+        if (!isResend && !Cluster.Masters.RefusesCallsOf(Framework.Record))
         {
             _pending[id] = new PendingStatus(uuid, state, Now, entry, IsWarned: false);
         }

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Lint;
 
 /// <summary>The findings that are kept, and those that are not logged yet.</summary>
-internal sealed class FindingTable(Simulator simulator, LintOptions options)
+internal sealed class FindingTable(Observers observers, LintOptions options)
 {
     // An ignored finding ranks below every severity.
     private const int IgnoredRank = -1;
@@ -30,13 +30,15 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     /// <summary>Whether some rule has several findings for one framework.</summary>
     private bool HasRepeatedKinds => _countsByKind.Count < _kept.Count;
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     /// <param name="rule">The rule.</param>
     /// <param name="owner">Identifies the framework: its id, or its name if it has no id.</param>
     /// <param name="name">The framework's name.</param>
     /// <param name="claim">What the rule has seen.</param>
     public void Add(LintRuleInfo rule, string owner, string name, Claim claim)
     {
-        if (rule.DependsOnTime && simulator.Observers.TimeLimits.AreOff)
+        if (rule.DependsOnTime && observers.TimeLimits.AreOff)
         {
             return;
         }
@@ -51,13 +53,13 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
             : existing with
             {
                 Count = existing.Count + 1,
-                Last = simulator.Now,
-                LastEntry = simulator.Journal.Last,
+                Last = Cluster.Now,
+                LastEntry = Cluster.Journal.Last,
             };
-        if (simulator.Observers.Stories.IsOn)
+        if (observers.Stories.IsOn)
         {
             var thisTime = finding with { Waited = claim.Waited };
-            simulator.Observers.Stories.OnFinding(thisTime, claim.Evidence);
+            observers.Stories.OnFinding(thisTime, claim.Evidence);
         }
 
         if (existing is null)
@@ -97,7 +99,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         foreach (var (key, finding) in withdrawn)
         {
             Remove(key);
-            foreach (var story in simulator.Observers.Stories.Drafts)
+            foreach (var story in observers.Stories.Drafts)
             {
                 story.Withdraw(finding);
             }
@@ -137,7 +139,7 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
     /// are cut.</summary>
     private JournalEntry[] CopyEntries(IReadOnlyList<long> evidence) =>
     [
-        .. evidence.Select(simulator.Journal.Find).OfType<JournalEntry>()
+        .. evidence.Select(Cluster.Journal.Find).OfType<JournalEntry>()
             .Select(entry => entry.WithoutPrivateParts() with { LaunchedNames = [] })
             .Select(entry => LargeEntries.Clip(entry, TextLengthMax)),
     ];
@@ -164,10 +166,10 @@ internal sealed class FindingTable(Simulator simulator, LintOptions options)
         Remedy = claim.Remedy ?? rule.Remedy,
         Source = rule.Source,
         Count = milder?.Count ?? 1,
-        First = milder?.First ?? simulator.Now,
+        First = milder?.First ?? Cluster.Now,
         Waited = milder?.Waited ?? claim.Waited,
-        Last = simulator.Now,
-        LastEntry = simulator.Journal.Last,
+        Last = Cluster.Now,
+        LastEntry = Cluster.Journal.Last,
         Evidence = [.. claim.Evidence.Where(entry => entry > 0).Distinct().Order()],
         IsIgnored = IsIgnored(rule, name),
     };

@@ -56,20 +56,5 @@ internal static class LintCatalogue
     /// <summary>The lint rules in the order of the manual.</summary>
     public static IReadOnlyList<LintRuleInfo> All { get; } = [.. Rules.Select(make => make().Info)];
 
-    /// <summary>Why a pattern names no lint rule; null if it names one or more.</summary>
-    /// <param name="pattern">An id in any case, with or without wildcards.</param>
-    public static string? FindProblem(string pattern)
-    {
-        var glob = new Glob(pattern);
-        if (All.Any(rule => glob.Matches(rule.Id, ignoreCase: true)))
-        {
-            return null;
-        }
-
-        var ids = All.Select(rule => rule.Id);
-        var suggestion = NearestName.Suggest(pattern.ToUpperInvariant(), ids);
-        return $"\"{pattern}\" is no rule of the linter{suggestion}";
-    }
-
     internal static IEnumerable<T> Create<T>() => Rules.Select(make => make()).OfType<T>();
 }

@@ -73,9 +73,11 @@ internal abstract class FrameworkRule : LintRule
 
     protected string Name => Framework.Name;
 
-    protected Simulator Simulator => Framework.Simulator;
+    protected Observers Observers => Framework.Observers;
 
-    protected bool AreLimitsOff => Simulator.Observers.TimeLimits.AreOff;
+    protected IClusterFacts Cluster => Framework.Cluster;
+
+    protected bool AreLimitsOff => Observers.TimeLimits.AreOff;
 
     public virtual void OnSubscribed(SeenStream stream)
     {
@@ -117,7 +119,7 @@ internal abstract class FrameworkRule : LintRule
 
     /// <summary>How a message names a task. The finding's subject has its id.</summary>
     protected string LabelOf(string id) =>
-        Simulator.Journal.TaskNames.Find(id, Framework.Record) is { IsNameInId: false } task
+        Cluster.Journal.TaskNames.Find(id, Framework.Record) is { IsNameInId: false } task
             ? task.Text
             : id;
 
@@ -142,7 +144,7 @@ internal abstract class FrameworkRule : LintRule
     /// a table. Call it before adding to the table.</summary>
     protected void DropForgotten<T>(Dictionary<AgentId, T> byAgent)
     {
-        var agents = Simulator.AgentTable;
+        var agents = Cluster.AgentTable;
         if (byAgent.Count <= 2 * agents.All.Count)
         {
             return;

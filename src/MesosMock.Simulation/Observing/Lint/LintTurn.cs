@@ -19,7 +19,7 @@ internal sealed class LintTurn(Linter linter)
     private bool _hasFaultFired;
     private bool _isFaultTimer;
 
-    private long LastEntry => linter.Simulator.Journal.Last;
+    private long LastEntry => linter.Cluster.Journal.Last;
 
     /// <summary>Starts collecting a simulator command's calls and events for the linter. The
     /// command is the journal's newest entry.</summary>

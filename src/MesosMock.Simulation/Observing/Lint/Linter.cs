@@ -26,10 +26,10 @@ internal sealed class Linter
     private TimeSpan _lastTick;
     private int _sweepAt;
 
-    internal Linter(Simulator simulator, LintOptions options)
+    internal Linter(Observers observers, LintOptions options)
     {
-        Simulator = simulator;
-        Findings = new(simulator, options);
+        Observers = observers;
+        Findings = new(observers, options);
         Turn = new(this);
     }
 
@@ -47,7 +47,7 @@ internal sealed class Linter
         get;
         set
         {
-            if (Simulator.Breakpoints.IsStopped)
+            if (Cluster.IsAtBreakpoint)
             {
                 LeaveOut(field, value);
             }
@@ -59,7 +59,7 @@ internal sealed class Linter
                 _lastTick = value;
             }
 
-            if (wasProcessStalled || Simulator.Observers.TimeLimits.AreOff)
+            if (wasProcessStalled || Observers.TimeLimits.AreOff)
             {
                 RestartLimits();
             }
@@ -76,7 +76,9 @@ internal sealed class Linter
     /// The server sets them before each SUBSCRIBE.</summary>
     internal IReadOnlyList<string> ClosedStreams { get; set; } = [];
 
-    internal Simulator Simulator { get; }
+    internal Observers Observers { get; }
+
+    internal IClusterFacts Cluster => Observers.Cluster;
 
     internal FindingTable Findings { get; }
 
@@ -93,13 +95,13 @@ internal sealed class Linter
     public void Tick(Func<string, bool> isStalled)
     {
         _lastTick = Now;
-        if (Simulator.Breakpoints.IsStopped)
+        if (Cluster.IsAtBreakpoint)
         {
             return;
         }
 
-        IsAnyStarved = Simulator.Options.Capacity == CapacityMode.Finite
-            && Simulator.FrameworkTable.Known.Any(AwaitsFirstOffer);
+        IsAnyStarved = Cluster.Options.Capacity == CapacityMode.Finite
+            && Cluster.FrameworkTable.Known.Any(AwaitsFirstOffer);
         foreach (var stream in _streams.Values)
         {
             stream.StalledSince = isStalled(stream.Id) ? stream.StalledSince ?? Now : null;
@@ -134,7 +136,7 @@ internal sealed class Linter
     {
         foreach (var framework in _frameworks.Values)
         {
-            if (Simulator.Observers.Silences.Find(framework.Record) is { } silence)
+            if (Observers.Silences.Find(framework.Record) is { } silence)
             {
                 Findings.WithdrawThoseOfTime(framework.Id.Value, silence.Began);
             }
@@ -185,7 +187,7 @@ internal sealed class Linter
     /// <summary>The open streams with the id or the name of a framework that subscribes.</summary>
     internal IEnumerable<string> FindEarlierStreams(FrameworkInfo info)
     {
-        var known = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
+        var known = info.Id is { } id ? Cluster.FrameworkTable.Known.Find(id) : null;
         var streams = known is null
             ? _frameworks.Values.Where(one => one.Name == info.Name).Select(one => one.Stream?.Id)
             : [known.StreamId];
@@ -200,7 +202,7 @@ internal sealed class Linter
             return;
         }
 
-        var known = info.Id is { } id ? Simulator.FrameworkTable.Known.Find(id) : null;
+        var known = info.Id is { } id ? Cluster.FrameworkTable.Known.Find(id) : null;
         var takesOver = known is { IsConnected: true };
         if (known?.StreamId is { } old && HasClientClosed(old))
         {
@@ -383,7 +385,7 @@ internal sealed class Linter
     private void OnAnswerToSubscribe(SeenStream stream, in SeenEvent seen)
     {
         var attempt = stream.Attempt with { AnswerEntry = seen.Entry };
-        var record = Simulator.FrameworkTable.FindByStream(stream.Id);
+        var record = Cluster.FrameworkTable.FindByStream(stream.Id);
         if (seen.Event.Type == EventType.Error && record is null)
         {
             if (seen.IsGenuine)
@@ -446,7 +448,7 @@ internal sealed class Linter
         streamId is null ? null : _streams.GetValueOrDefault(streamId)?.Framework;
 
     private WatchedFramework? FindByRecord(string streamId) =>
-        Simulator.FrameworkTable.FindByStream(streamId) is { } record
+        Cluster.FrameworkTable.FindByStream(streamId) is { } record
             ? _frameworks.GetValueOrDefault(record.Id)
             : null;
 
@@ -488,7 +490,7 @@ internal sealed class Linter
         var away = _frameworks.Values.Where(framework => framework.Stream is null)
             .OrderByDescending(framework => framework.LastStream.EndedAt).ToArray();
         var removed = away.Where(framework => framework.Record.UnregisteredAt is not null);
-        var removedToKeep = Simulator.FrameworkTable.ListedCompletedMax + 1;
+        var removedToKeep = Cluster.FrameworkTable.ListedCompletedMax + 1;
         var oldestRemoved = removed.Skip(removedToKeep);
         var oldestAway = away.Skip(RememberedMax);
         foreach (var framework in oldestRemoved.Concat(oldestAway))

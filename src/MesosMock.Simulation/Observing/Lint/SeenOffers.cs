@@ -13,7 +13,7 @@ internal sealed class SeenOffers(WatchedFramework framework)
 {
     // Each master numbers its offers from 0. An offer of the previous master may still be used by
     // mistake.
-    private MasterOffers _currentMaster = new(framework.Simulator.Ids);
+    private MasterOffers _currentMaster = new(framework.Cluster.Offers.Ids);
     private MasterOffers? _formerMaster;
 
     // Counts the framework's ended subscriptions. An outstanding offer is void if this count has
@@ -94,11 +94,11 @@ internal sealed class SeenOffers(WatchedFramework framework)
 
     private void MakeRoom()
     {
-        var hasNewMaster = _currentMaster.Ids != framework.Simulator.Ids;
+        var hasNewMaster = _currentMaster.Ids != framework.Cluster.Offers.Ids;
         if (hasNewMaster)
         {
             _formerMaster = _currentMaster;
-            _currentMaster = new MasterOffers(framework.Simulator.Ids);
+            _currentMaster = new MasterOffers(framework.Cluster.Offers.Ids);
         }
 
         _currentMaster.ForgetOldest(framework.Record.Offers);

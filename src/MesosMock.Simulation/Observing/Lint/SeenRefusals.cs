@@ -91,7 +91,7 @@ internal sealed class SeenRefusals(WatchedFramework framework)
             { IsAboutUuid: true } => ("invalid uuid", "Send back the update's uuid unchanged."),
             _ => ("malformed", CallMalformed.UsualRemedy),
         };
-        _calls = Extend(_calls, new(framework.Id, framework.Simulator.Now, brief)
+        _calls = Extend(_calls, new(framework.Id, framework.Cluster.Now, brief)
         {
             Cause = $"a call with {request.Status}: {Clip(request.Text)}",
             Remedy = remedy,
@@ -165,7 +165,7 @@ internal sealed class SeenRefusals(WatchedFramework framework)
         }
 
         var (brief, cause, remedy) = Explain(seen, stream);
-        return new(framework.Id, framework.Simulator.Now, brief)
+        return new(framework.Id, framework.Cluster.Now, brief)
         {
             Cause = $"{seen.TypeName} with {seen.Reply.Status}: {cause}",
             Remedy = remedy,
@@ -192,7 +192,7 @@ internal sealed class SeenRefusals(WatchedFramework framework)
         }
 
         // An outstanding offer has come on the present stream.
-        var offers = framework.Simulator.Offers;
+        var offers = framework.Cluster.Offers;
         return !framework.HasReceived(stream.SubscribedAt)
             && !seen.OfferIds.Any(id => offers.TryFind(id, out var one) && one.Framework == Record);
     }

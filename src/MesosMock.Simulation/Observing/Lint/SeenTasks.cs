@@ -53,7 +53,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
     /// ended.</summary>
     public SeenTask? FindUnreportedEnd()
     {
-        if (framework.Simulator.Masters.IsAwaitingAgents)
+        if (framework.Cluster.Masters.IsAwaitingAgents)
         {
             return null;
         }
@@ -123,7 +123,7 @@ internal sealed class SeenTasks(WatchedFramework framework)
         || framework.Record.UnreachableTasks.Contains(task.Id);
 
     private bool WasLaunchedEarlier(TaskId id) =>
-        framework.Record.Tasks.Find(id) is { } live && live.LaunchedAt < framework.Simulator.Now;
+        framework.Record.Tasks.Find(id) is { } live && live.LaunchedAt < framework.Cluster.Now;
 
     private void MarkChanged(SeenTask task)
     {

@@ -51,7 +51,9 @@ internal sealed class WatchedFramework
 
     public TimeSpan Now => _linter.Now;
 
-    public Simulator Simulator => _linter.Simulator;
+    public Observers Observers => _linter.Observers;
+
+    public IClusterFacts Cluster => _linter.Cluster;
 
     public FindingTable Findings => _linter.Findings;
 
@@ -214,7 +216,7 @@ internal sealed class WatchedFramework
             RestartLimits();
         }
 
-        if (Simulator.Masters.RefusesCallsOf(Record))
+        if (Cluster.Masters.RefusesCallsOf(Record))
         {
             // Restart the lint time limits, since the framework may back off before it retries, or
             // resubscribe.

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 /// have helped with an earlier problem. Amid a recovery that holds only from its first effect, or a
 /// user could turn a slow recovery into a pass by pressing <c>!</c> with nothing to heal.
 /// </summary>
-internal sealed class ActionEffects(KeptStories stories, Judges judges, Simulator simulator)
+internal sealed class ActionEffects(KeptStories stories, Judges judges, Observers observers)
 {
     /// <param name="result">The result of an action that has just run.</param>
     /// <param name="own">Its story; null for none.</param>
@@ -76,7 +76,7 @@ internal sealed class ActionEffects(KeptStories stories, Judges judges, Simulato
     private void Count(StoryDraft? own)
     {
         stories.FindEarlier(own).ForEach(story => story.End.OnEffectOfNextAction());
-        simulator.Observers.RestartWaits();
+        observers.RestartWaits();
         judges.OnAction(own is { Frameworks.IsEmpty: false } ? own.Frameworks.Includes : null);
     }
 }

@@ -18,8 +18,8 @@ internal sealed record ActionLogView(
 /// <summary>The actions from which exports and replays are written. The journal has them too, but
 /// the frameworks' traffic pushes them out of it within minutes.</summary>
 /// <param name="stories">The kept stories, whose actions are dropped last.</param>
-/// <param name="simulator">The cluster.</param>
-internal sealed class ActionLog(IReadOnlyList<StoryDraft> stories, Simulator simulator)
+/// <param name="cluster">The cluster.</param>
+internal sealed class ActionLog(IReadOnlyList<StoryDraft> stories, IClusterFacts cluster)
 {
     public const int CountMax = 10_000;
 
@@ -58,7 +58,7 @@ internal sealed class ActionLog(IReadOnlyList<StoryDraft> stories, Simulator sim
     /// <param name="result">Null for a refused action.</param>
     public void AfterAction(ActionInfo info, ActionResult? result)
     {
-        if (result is not null && !info.IsQuestion && simulator.Journal.IsKept)
+        if (result is not null && !info.IsQuestion && cluster.Journal.IsKept)
         {
             Add(new(result.Sequence, _beganAt, result.Line, result.Facts));
         }

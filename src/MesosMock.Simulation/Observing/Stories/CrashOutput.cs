@@ -4,10 +4,10 @@ namespace MesosMock.Simulation.Stories;
 /// </summary>
 internal static class CrashOutput
 {
-    public static IEnumerable<StoryStep> StepsOf(ActionStory story, Simulator simulator)
+    public static IEnumerable<StoryStep> StepsOf(ActionStory story, Observers observers)
     {
-        var after = simulator.Now - story.Time;
-        var process = simulator.Observers.Scheduler.View;
+        var after = observers.Cluster.Now - story.Time;
+        var process = observers.Scheduler.View;
         var lines = process?.LastLines ?? [];
 
         // What the framework wrote before the action says nothing about its crash.

@@ -14,7 +14,7 @@ internal sealed record DebuggerStop(Instant From, Instant Until)
 
 /// <summary>Keeps the silences of the tested framework that are over, so that an export can leave
 /// them out of its pauses.</summary>
-internal sealed class DebuggerStops(Simulator simulator, Judges judges)
+internal sealed class DebuggerStops(Observers observers, Judges judges)
 {
     // Older stops stay in the pauses of an export.
     private const int KeptMax = 128;
@@ -30,9 +30,10 @@ internal sealed class DebuggerStops(Simulator simulator, Judges judges)
 
     public bool IsStanding => _present is not null;
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     public void Update()
     {
-        var observers = simulator.Observers;
         var now = observers.RealTime.Now;
         if (now < _nextPollAt || judges.Tested is not { } framework)
         {
@@ -45,11 +46,11 @@ internal sealed class DebuggerStops(Simulator simulator, Judges judges)
         var staysAway =
             judges.TestedJudge is { Problem.Kind: ProblemKind.NotSubscribed, Doubt: null }
             && observers.ManualStops.Last is not { Return: null };
-        _absence = staysAway ? _absence ?? new(now, simulator.Now) : null;
+        _absence = staysAway ? _absence ?? new(now, Cluster.Now) : null;
         var silence = observers.Silences.Find(framework) ?? _absence;
         if (_present is { } over && over != silence)
         {
-            All = [.. All.TakeLast(KeptMax - 1), new(over.Began, silence?.Began ?? simulator.Now)];
+            All = [.. All.TakeLast(KeptMax - 1), new(over.Began, silence?.Began ?? Cluster.Now)];
             _present = null;
         }
 
@@ -62,5 +63,5 @@ internal sealed class DebuggerStops(Simulator simulator, Judges judges)
     /// <summary>A framework that owes no answer may be waiting by its design, as for a backoff.
     /// </summary>
     private bool StandsStill(Framework framework) =>
-        simulator.Observers.TimeLimits.AreOff || simulator.Observers.Silences.IsAsked(framework);
+        observers.TimeLimits.AreOff || observers.Silences.IsAsked(framework);
 }

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Counts the tasks and the streams that one story's cause has hit, and those whose work
 /// runs again. The judge cannot tell that: it also sees the failures of other stories.</summary>
-internal sealed class FailureCount(Simulator simulator)
+internal sealed class FailureCount(Observers observers)
 {
     // Beyond these numbers the oldest task may count twice, and the oldest gap stays open for ever.
     private const int TasksMax = 20_000;
@@ -85,6 +85,8 @@ internal sealed class FailureCount(Simulator simulator)
         }
     }
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     /// <summary>Whether the cause has hit a task's work, and that does not run yet.</summary>
     public bool Lacks(ClusterTask task) => _gaps.Contains(WorkOf(task));
 
@@ -108,7 +110,7 @@ internal sealed class FailureCount(Simulator simulator)
         _returns.Remove(work);
         if (!task.IsReplaced && (isNew || !_gaps.Contains(work)))
         {
-            Open(new(work, simulator.Now, EndsWhenSteady: simulator.Observers.IsService(task)));
+            Open(new(work, Cluster.Now, EndsWhenSteady: observers.IsService(task)));
         }
     }
 
@@ -155,10 +157,10 @@ internal sealed class FailureCount(Simulator simulator)
             return;
         }
 
-        Close(gap, simulator.Now);
+        Close(gap, Cluster.Now);
         if (task is { OverAt: not null, State: TaskState.Running })
         {
-            _returns.TryAdd(work, new(gap, task, simulator.Now));
+            _returns.TryAdd(work, new(gap, task, Cluster.Now));
         }
     }
 
@@ -204,7 +206,7 @@ internal sealed class FailureCount(Simulator simulator)
     /// framework has other reasons, such as an upgrade.</summary>
     private void Review(Return back)
     {
-        var isRecent = simulator.Now - back.At < OngoingFailures.UsualGap * simulator.Clock.Speed;
+        var isRecent = Cluster.Now - back.At < OngoingFailures.UsualGap * Cluster.Clock.Speed;
         var isStray = isRecent && back.Task is { IsKillAsked: true, State: not TaskState.Finished };
         if (isStray || !isRecent)
         {

@@ -4,8 +4,8 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Sums up for the judges how far the stories' failures have got.</summary>
 /// <param name="stories">The stories, the oldest first.</param>
-/// <param name="simulator">The cluster.</param>
-internal sealed class FailureProgress(List<StoryDraft> stories, Simulator simulator)
+/// <param name="observers">The cluster's observers.</param>
+internal sealed class FailureProgress(List<StoryDraft> stories, Observers observers)
 {
     // Limits how often the summary is made without a known reason: that scans every story, and a
     // wait polls after every turn.
@@ -23,8 +23,8 @@ internal sealed class FailureProgress(List<StoryDraft> stories, Simulator simula
     {
         get
         {
-            var now = simulator.Observers.RealTime.Now;
-            if (stories.Count > 0 && (now >= _refreshAt || _state.Planned?.At <= simulator.Now))
+            var now = observers.RealTime.Now;
+            if (stories.Count > 0 && (now >= _refreshAt || _state.Planned?.At <= Cluster.Now))
             {
                 _refreshAt = now + RefreshInterval;
                 Refresh();
@@ -33,6 +33,8 @@ internal sealed class FailureProgress(List<StoryDraft> stories, Simulator simula
             return _state;
         }
     }
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     public void OnAction()
     {
@@ -109,7 +111,7 @@ internal sealed class FailureProgress(List<StoryDraft> stories, Simulator simula
     {
         var before = _state.Planned;
         var planned = PlannedStep.Earliest(stories.Select(story => story.Cause.FindPlannedStep()));
-        var hasCome = before?.At <= simulator.Now && planned != before;
+        var hasCome = before?.At <= Cluster.Now && planned != before;
         var hasEndedEarly = before?.At is not null && planned?.At is null;
         if (hasCome || hasEndedEarly)
         {

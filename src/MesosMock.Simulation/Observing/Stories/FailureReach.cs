@@ -2,14 +2,14 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Finds the frameworks that an action or a fault hits at once. Unless its targets or its
 /// later effects tell them, those are all that are subscribed.</summary>
-internal sealed class FailureReach(CauseTracer causes, Judges judges, Simulator simulator)
+internal sealed class FailureReach(CauseTracer causes, Judges judges, Observers observers)
 {
     // Null unless an action with a story runs.
     private RunningAction? _running;
 
     public void BeforeAction()
     {
-        _running = new(Subscribed: new(simulator), Hit: new(simulator));
+        _running = new(Subscribed: new(observers), Hit: new(observers));
         _running.Subscribed.AddCluster();
     }
 
@@ -91,8 +91,8 @@ internal sealed class FailureReach(CauseTracer causes, Judges judges, Simulator 
         _ => FaultSubject.Master,
     };
 
-    private Framework? FindOwnerOfProcess() => simulator.FrameworkTable.Known
-        .LastOrDefault(known => known.Info.Name == simulator.Observers.Scheduler.Name);
+    private Framework? FindOwnerOfProcess() => observers.Cluster.FrameworkTable.Known
+        .LastOrDefault(known => known.Info.Name == observers.Scheduler.Name);
 
     /// <param name="Subscribed">The frameworks that were subscribed before it.</param>
     /// <param name="Hit">Those of its targets, and of the faults that it has fired.</param>

@@ -7,11 +7,13 @@ internal sealed record FrameworkEnd(int? ExitCode, bool IsAllowed);
 
 /// <summary>Tells the stories that no framework is left, so that none waits for a step of its
 /// failure which nobody would see.</summary>
-internal sealed class FrameworkEnds(KeptStories stories, Judges judges, Simulator simulator)
+internal sealed class FrameworkEnds(KeptStories stories, Judges judges, Observers observers)
 {
     private FrameworkEnd? _end;
 
-    private SchedulerWatch Scheduler => simulator.Observers.Scheduler;
+    private SchedulerWatch Scheduler => observers.Scheduler;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     public void Update()
     {
@@ -34,7 +36,7 @@ internal sealed class FrameworkEnds(KeptStories stories, Judges judges, Simulato
             };
             var waiting = stories.All.FindLast(
                 story => story.End.Judgement.HasRecovered && story.Cause.IsRestAwaited());
-            waiting?.OnJudgement(Recovery.Failed(exit).Judgement, simulator.Now, running: null, []);
+            waiting?.OnJudgement(Recovery.Failed(exit).Judgement, Cluster.Now, running: null, []);
         }
     }
 

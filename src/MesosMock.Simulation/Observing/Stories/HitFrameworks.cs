@@ -10,7 +10,7 @@ internal sealed record StoryFramework(string Name, bool IsBlamed);
 /// <summary>The frameworks that one story's failure has hit; the story is about them. They are
 /// known by name, as in the journal, so one that comes back under a new id is still among them.
 /// </summary>
-internal sealed class HitFrameworks(Simulator simulator)
+internal sealed class HitFrameworks(Observers observers)
 {
     // A failure that hits more frameworks is about all of them.
     private const int CountMax = HealthLines.LinesMax;
@@ -21,7 +21,7 @@ internal sealed class HitFrameworks(Simulator simulator)
     // Every framework hears of a lost agent. Trouble that begins so soon afterwards is a reaction.
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(2);
 
-    private readonly Instant _start = simulator.Now;
+    private readonly Instant _start = observers.Cluster.Now;
     private readonly OrderedDictionary<string, Member> _hit = [];
 
     // When the other frameworks have last heard of the failure, if that was lately.
@@ -35,13 +35,15 @@ internal sealed class HitFrameworks(Simulator simulator)
 
     public bool IsEmpty => _hit.Count == 0;
 
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
+    private TimeSpan Now => observers.RealTime.Now;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>Whether the story is about a framework. Until the failure has hit one, it is about
     /// the tested one.</summary>
     public bool Includes(string name) => _hit.Count switch
     {
-        0 => KeyOf(simulator.Observers.Tested?.Info.Name ?? name) == KeyOf(name),
+        0 => KeyOf(observers.Tested?.Info.Name ?? name) == KeyOf(name),
         CountMax => true,
         _ => _hit.ContainsKey(KeyOf(name)),
     };
@@ -120,7 +122,7 @@ internal sealed class HitFrameworks(Simulator simulator)
     public void AddCluster()
     {
         _isOfCluster = true;
-        foreach (var framework in simulator.FrameworkTable.Known.Where(known => known.CanAnswer))
+        foreach (var framework in Cluster.FrameworkTable.Known.Where(known => known.CanAnswer))
         {
             Add(framework);
         }
@@ -250,7 +252,7 @@ internal sealed class HitFrameworks(Simulator simulator)
     }
 
     private Framework? Find(string name) =>
-        simulator.FrameworkTable.Known.LastOrDefault(known => known.Info.Name == name);
+        Cluster.FrameworkTable.Known.LastOrDefault(known => known.Info.Name == name);
 
     /// <summary>The steadiness of other frameworks is no pass for one that nobody judges.</summary>
     /// <returns>One of those that were all away at the failure, or one that has gone before the

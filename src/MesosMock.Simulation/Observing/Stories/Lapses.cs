@@ -16,14 +16,14 @@ internal static class Lapses
     private static readonly TimeSpan ReactionTime = TimeSpan.FromSeconds(5);
 
     /// <summary>Adds a lapse to a fault's story if the entry shows one.</summary>
-    public static void Watch(in JournalEntry entry, CauseTracer causes, Simulator simulator)
+    public static void Watch(in JournalEntry entry, CauseTracer causes, Observers observers)
     {
         if (entry.StreamChange != StreamChange.ClosedByClient || entry.Framework is not { } name)
         {
             return;
         }
 
-        var frameworks = simulator.FrameworkTable.Known;
+        var frameworks = observers.Cluster.FrameworkTable.Known;
         var framework = frameworks.FirstOrDefault(known => known.Info.Name == name);
         if (framework is null)
         {
@@ -31,14 +31,14 @@ internal static class Lapses
         }
 
         // After a stop in a debugger, a framework's own timeout may close a stream at any moment.
-        var now = simulator.Now;
+        var now = observers.Cluster.Now;
         var mayHaveStopped = now - framework.ReregisteredAt > ReactionTime;
-        if (mayHaveStopped && simulator.Observers.TimeLimits.AreOff)
+        if (mayHaveStopped && observers.TimeLimits.AreOff)
         {
             return;
         }
 
-        foreach (var rule in simulator.Faults.Rules)
+        foreach (var rule in observers.Cluster.Faults.Rules)
         {
             if (ForbidsClosing(rule, framework, now)
                 && causes.FindByRule(rule.Number) is { } story)

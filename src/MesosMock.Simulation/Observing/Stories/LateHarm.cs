@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Follows a framework's jobs after they seemed to recover, since a second run may end
 /// much later. The last story then says so, or is opened again.</summary>
-internal sealed class LateHarm(Judges judges, Simulator simulator)
+internal sealed class LateHarm(Judges judges, Observers observers)
 {
     private StoryDraft? _last;
     private FrameworkId? _framework;
@@ -43,7 +43,7 @@ internal sealed class LateHarm(Judges judges, Simulator simulator)
 
         // Its user may stop a framework that has passed.
         bool HasGivenUp(Judge judge) => !judge.Framework.IsConnected && judge.HasWorkUndone
-            && !(known == Verdict.Pass && simulator.Observers.ManualStops.IsStoppedByUser);
+            && !(known == Verdict.Pass && observers.ManualStops.IsStoppedByUser);
 
         bool HasHarmedJob(Judge judge) => story.End.Judgement.HasRecovered
             && Verdicts.RankOf(judge.Jobs.JudgeNow(endedAt)) > Verdicts.RankOf(known);

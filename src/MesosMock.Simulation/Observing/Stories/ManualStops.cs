@@ -25,7 +25,7 @@ internal sealed record ManualReturn(long Sequence, Instant Time, bool HasSameId)
 /// <summary>Tells the stories when the user stops the tested framework, and starts it again. The
 /// framework's process decides that. Where the mock cannot see the process, a stop is an end of
 /// the stream that no failure explains.</summary>
-internal sealed class ManualStops(Simulator simulator, Judges judges)
+internal sealed class ManualStops(Observers observers, Judges judges)
 {
     /// <summary>A framework crashes within this time of a failure, and a person needs longer.
     /// </summary>
@@ -68,22 +68,24 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
 
     public bool IsStoppedByUser => Last is { Return: null } && Reason == StopReason.User;
 
-    private StoryRecorder Stories => simulator.Observers.Stories;
+    private StoryRecorder Stories => observers.Stories;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>Whether a framework of this name is the tested one, or is about to be, and the mock
     /// does not run it.</summary>
     public bool Follows(string name) =>
-        simulator.Observers.Scheduler.View is null && (judges.Tested?.Info.Name ?? name) == name;
+        observers.Scheduler.View is null && (judges.Tested?.Info.Name ?? name) == name;
 
     public void OnClosing(string stream, long entry)
     {
-        if (simulator.FrameworkTable.FindByStream(stream) is not { } framework
+        if (Cluster.FrameworkTable.FindByStream(stream) is not { } framework
             || !Follows(framework.Info.Name) || IsStopped(framework))
         {
             return;
         }
 
-        var rules = simulator.Faults.Rules;
+        var rules = Cluster.Faults.Rules;
         var followsFault = rules.Any(rule => MayHaveBrokenConnection(rule, framework));
         Begin(framework, entry, new() { FollowsFault = followsFault });
     }
@@ -109,7 +111,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
 
     public void OnSubscribed(Command.Subscribe subscribe, long entry)
     {
-        if (simulator.FrameworkTable.FindByStream(subscribe.StreamId) is not { } framework)
+        if (Cluster.FrameworkTable.FindByStream(subscribe.StreamId) is not { } framework)
         {
             return;
         }
@@ -127,7 +129,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
         StopReason? reason = null;
         if (Last is { Return: null } stop && framework.Info.Name == stop.Framework)
         {
-            var back = new ManualReturn(entry, simulator.Now, framework.Id == _stoppedId);
+            var back = new ManualReturn(entry, Cluster.Now, framework.Id == _stoppedId);
             End(stop, back, isSameProcess);
             reason = Reason;
         }
@@ -167,7 +169,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
             return;
         }
 
-        var reconnect = new Reconnect(simulator.Now, framework, kind, process.Title, stories);
+        var reconnect = new Reconnect(Cluster.Now, framework, kind, process.Title, stories);
         Reconnects = [.. Reconnects.TakeLast(ReconnectsMax - 1), reconnect];
         Tell(framework, new(StoryStepKind.Cluster, reconnect.Describe()));
     }
@@ -180,7 +182,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     private bool TryBeginWithoutProcess(Framework framework, long entry)
     {
         // A process that has long outlived its stream has not crashed with it.
-        var endsWithStream = simulator.Observers.RealTime.Now - _stoppedAt < Steadiness.ExitTime;
+        var endsWithStream = observers.RealTime.Now - _stoppedAt < Steadiness.ExitTime;
         var isOneStop = Reason == StopReason.User || (Reason == StopReason.Crash && endsWithStream);
         if (IsStopped(framework) && isOneStop)
         {
@@ -196,9 +198,9 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     {
         // The ends of a stream and of its process are one stop.
         var sequence = IsStopped(framework) ? Last?.Sequence : null;
-        Last = new(sequence ?? entry, simulator.Now, framework.Info.Name);
+        Last = new(sequence ?? entry, Cluster.Now, framework.Info.Name);
         _stoppedId = framework.Id;
-        _stoppedAt = simulator.Observers.RealTime.Now;
+        _stoppedAt = observers.RealTime.Now;
         _facts = facts with { FollowsFailure = FollowsFailureAtOnce() };
         foreach (var story in Reason == StopReason.User ? FindStories(Last.Framework) : [])
         {
@@ -220,7 +222,7 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
     {
         foreach (var story in FindStories(framework).Where(one => one.IsFollowed))
         {
-            story.Add(simulator.Now, text, isCaused: false);
+            story.Add(Cluster.Now, text, isCaused: false);
         }
     }
 
@@ -229,16 +231,16 @@ internal sealed class ManualStops(Simulator simulator, Judges judges)
 
     /// <summary>Under a ratio, any stop may follow one of its failures by chance.</summary>
     private bool FollowsFailureAtOnce() => !Stories.KeepsFailing && Stories.Drafts.Any(story =>
-        simulator.Observers.RealTime.Now - story.LastEffect < CrashTime);
+        observers.RealTime.Now - story.LastEffect < CrashTime);
 
     private bool MayHaveBrokenConnection(FaultRule rule, Framework framework)
     {
         var isOfConnection = rule.Definition.Target
             is not (FaultTargetKind.Agent or FaultTargetKind.Task or FaultTargetKind.Offer);
-        var noticeTime = 2 * Excuses.HeartbeatsMissed * simulator.Options.HeartbeatInterval;
-        var isRecent = simulator.Now - rule.LastFiredAt < noticeTime * simulator.Clock.Speed;
+        var noticeTime = 2 * Excuses.HeartbeatsMissed * Cluster.Options.HeartbeatInterval;
+        var isRecent = Cluster.Now - rule.LastFiredAt < noticeTime * Cluster.Clock.Speed;
         var hasHitStream = rule.LastFiredAt >= framework.ReregisteredAt && isRecent;
         return (isOfConnection && hasHitStream)
-            || simulator.Faults.Shapes.IsSilent(framework.StreamId);
+            || Cluster.Faults.IsSilent(framework.StreamId);
     }
 }

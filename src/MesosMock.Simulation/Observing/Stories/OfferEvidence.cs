@@ -15,7 +15,7 @@ internal sealed class OfferEvidence
 
     private readonly Framework _framework;
     private readonly ClusterTask? _missing;
-    private readonly Simulator _simulator;
+    private readonly Observers _observers;
     private readonly Instant _since;
     private readonly long _offersBefore;
     private readonly OfferTally _declined = new();
@@ -24,12 +24,12 @@ internal sealed class OfferEvidence
     private Instant? _filteredAt;
     private Instant? _heldAt;
 
-    private OfferEvidence(Framework framework, ClusterTask? missing, Simulator simulator)
+    private OfferEvidence(Framework framework, ClusterTask? missing, Observers observers)
     {
         _framework = framework;
         _missing = missing;
-        _simulator = simulator;
-        _since = simulator.Now;
+        _observers = observers;
+        _since = observers.Cluster.Now;
         _offersBefore = framework.Metrics.OffersSent - framework.Offers.Count;
     }
 
@@ -38,7 +38,9 @@ internal sealed class OfferEvidence
 
     private string Name => OfferWords.NameOf(_framework);
 
-    private TimeSpan Patience => UsualDelay * _simulator.Clock.Speed;
+    private TimeSpan Patience => UsualDelay * Cluster.Clock.Speed;
+
+    private IClusterFacts Cluster => _observers.Cluster;
 
     /// <summary>Whether a problem is one that an offer could help with.</summary>
     public static bool Explains(Problem? problem) =>
@@ -48,10 +50,10 @@ internal sealed class OfferEvidence
     /// </summary>
     /// <param name="before">The evidence so far; null for none.</param>
     /// <param name="story">The story, which has the judgement of that poll.</param>
-    /// <param name="simulator">The cluster.</param>
+    /// <param name="observers">The cluster's observers.</param>
     /// <returns>Null if nothing is missing.</returns>
     public static OfferEvidence? Follow(
-        OfferEvidence? before, StoryDraft story, Simulator simulator)
+        OfferEvidence? before, StoryDraft story, Observers observers)
     {
         if (story.End.Problem is not { } problem)
         {
@@ -67,7 +69,7 @@ internal sealed class OfferEvidence
             return before;
         }
 
-        var framework = simulator.FrameworkTable.Known
+        var framework = observers.Cluster.FrameworkTable.Known
             .LastOrDefault(known => known.CanAnswer && known.Info.Name == problem.Framework);
         if (framework is null)
         {
@@ -77,7 +79,7 @@ internal sealed class OfferEvidence
         var missing = FindMissing(framework, problem, story.Head.Time);
         var evidence = before?._framework == framework && before._missing == missing
             ? before
-            : new(framework, missing, simulator);
+            : new(framework, missing, observers);
         evidence.Update(story.End.Judgement);
         return evidence;
     }
@@ -89,7 +91,7 @@ internal sealed class OfferEvidence
             && Fits(offer.Subscription, offer.Agent, offer.Resources))
         {
             var tally = offer.Outcome == OfferOutcome.Expired ? _expired : _declined;
-            tally.Add(offer.Agent, _simulator.Now);
+            tally.Add(offer.Agent, Cluster.Now);
         }
     }
 
@@ -109,8 +111,8 @@ internal sealed class OfferEvidence
     private void Update(Judgement judgement)
     {
         var suppressed = _framework.Roles.Find(role => role.IsSuppressed && IsOfMissing(role));
-        _suppressedAt = suppressed is null ? null : _suppressedAt ?? _simulator.Now;
-        if (_simulator.Now - _since < Patience && judgement.Verdict != Verdict.Fail)
+        _suppressedAt = suppressed is null ? null : _suppressedAt ?? Cluster.Now;
+        if (Cluster.Now - _since < Patience && judgement.Verdict != Verdict.Fail)
         {
             return;
         }
@@ -199,7 +201,7 @@ internal sealed class OfferEvidence
     /// </summary>
     private IEnumerable<(Agent Agent, FilterExpiry Filter)> FindLongFilters()
     {
-        var reasons = new OfferReasons(_simulator);
+        var reasons = _observers.ExplainOffers();
         var pairs = _framework.Roles.Where(role => role.Slots.FilterCount > 0 && IsOfMissing(role))
             .SelectMany(role => reasons.Agents.Select(agent => (role, agent)));
         foreach (var (role, agent) in pairs.Take(OfferReasons.WatchedPairsMax))
@@ -227,13 +229,13 @@ internal sealed class OfferEvidence
         _heldAt = KeepTime(_heldAt, held);
         if (_heldAt is { } at)
         {
-            var refusals = _simulator.Observers.FindRefusals(_framework)?.Latest ?? [];
+            var refusals = _observers.FindRefusals(_framework)?.Latest ?? [];
             var isRefused = refusals.Any(one => one.MayAnswerOffers && one.At >= held.FirstAt);
             var how = isRefused ? "after a refused call" : "without an answer";
             facts.Add((at, $"{Name} holds {Counts.Of(held.Count, "offer")} {how} ({held.Agents})"));
         }
 
-        bool IsOverdue(Offer offer) => _simulator.Now - offer.MadeAt >= Patience;
+        bool IsOverdue(Offer offer) => Cluster.Now - offer.MadeAt >= Patience;
     }
 
     /// <summary>What began before the task was missed gets the time of that.</summary>
@@ -252,7 +254,7 @@ internal sealed class OfferEvidence
     private string DescribeNoOffer(Judgement judgement)
     {
         var reasons = judgement.Doubt is null
-            ? new OfferReasons(_simulator).Of(_framework, OfferReasons.WatchedPairsMax)
+            ? _observers.ExplainOffers().Of(_framework, OfferReasons.WatchedPairsMax)
             : [];
         var why = reasons is [var nearest, ..] ? $": {nearest.Note.Text}" : "";
         return $"{Name} got no offer{why}";

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Finds the action that does the same as a call of the operator API, so that the call
 /// gets a story, and a test can repeat it.</summary>
-internal sealed class OperatorFailures(Simulator simulator)
+internal sealed class OperatorFailures(IClusterFacts cluster)
 {
     /// <summary>Call it before the master handles the call.</summary>
     /// <returns>Null unless the call takes an agent or a framework away.</returns>
@@ -45,13 +45,13 @@ internal sealed class OperatorFailures(Simulator simulator)
     }
 
     private FailureHit? OfAgent(string verb, AgentId id, string options = "") =>
-        simulator.AgentTable.TryFind(id, out var agent) ? OfAgents(verb, [agent], options) : null;
+        cluster.AgentTable.TryFind(id, out var agent) ? OfAgents(verb, [agent], options) : null;
 
     private FailureHit? OfWindow(Protocol.V1.Maintenance.Window window)
     {
         var agents = FindAgents(window.MachineIds)
-            .FindAll(agent => !simulator.Maintenance.IsScheduled(agent));
-        var delay = window.Unavailability.Start.ToInstant() - simulator.Now;
+            .FindAll(agent => cluster.FindWindow(agent) is null);
+        var delay = window.Unavailability.Start.ToInstant() - cluster.Now;
         var options = $" --in {DurationText.Format(Durations.Max(delay, TimeSpan.Zero))}";
         if (window.Unavailability.Duration?.ToTimeSpan() is { Ticks: > 0 } length)
         {
@@ -62,14 +62,14 @@ internal sealed class OperatorFailures(Simulator simulator)
     }
 
     private FailureHit? OfFramework(FrameworkId id) =>
-        simulator.FrameworkTable.Known.Find(id) is { } framework
+        cluster.FrameworkTable.Known.Find(id) is { } framework
             ? new($"frameworks remove framework:{SelectorMatcher.ShortIdOf(framework)}", [])
             : null;
 
     private List<Agent> FindAgents(IEnumerable<MachineId> machines)
     {
         var keys = machines.Select(MachineKey.Of).ToHashSet();
-        var registered = simulator.AgentTable.All.Where(agent => agent.IsRegistered);
+        var registered = cluster.AgentTable.All.Where(agent => agent.IsRegistered);
         return [.. registered.Where(agent => keys.Contains(MachineKey.Of(agent)))];
     }
 }

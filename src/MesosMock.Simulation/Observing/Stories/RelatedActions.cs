@@ -3,13 +3,15 @@ namespace MesosMock.Simulation.Stories;
 /// <summary>Records for each story which other actions a test of the story needs: the actions that
 /// were active at its start, the actions that ended those, jumps in time, and the actions that
 /// its findings cite.</summary>
-internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDraft> stories)
+internal sealed class RelatedActions(Observers observers, IReadOnlyList<StoryDraft> stories)
 {
     // The most still-active actions that are tracked, since each new action rechecks them all.
     // Beyond this, the oldest is forgotten.
     private const int LastingMax = 64;
 
     private readonly List<PastAction> _lasting = [];
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>A finding may need an action that is long over. A framework that ignores RESCIND
     /// uses its dead offer only when a task fails, so the test of that failure must rescind first.
@@ -48,11 +50,11 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             return [.. stories.Where(IsJustUndone).TakeLast(1)];
         }
 
-        return Repairs.IsRepair(action, simulator) ? FindOpenToRepair(action) : [];
+        return Repairs.IsRepair(action, Cluster) ? FindOpenToRepair(action) : [];
 
         bool IsJustUndone(StoryDraft story) =>
             story.End.Repair is null
-            && simulator.Actions.History.Find(story.Head.Sequence) is { IsDone: true } past
+            && Cluster.PastActions.Find(story.Head.Sequence) is { IsDone: true } past
             && past.Result.Line == result.Facts.UndoneLine;
     }
 
@@ -60,12 +62,12 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
     /// if any, has begun.</summary>
     public void AfterAction(ActionResult result)
     {
-        if (!simulator.Journal.IsKept)
+        if (!Cluster.Journal.IsKept)
         {
             return;
         }
 
-        if (simulator.Actions.History.Newest is not { } done || done.Result != result)
+        if (Cluster.PastActions.Newest is not { } done || done.Result != result)
         {
             // The history of actions has no read-only actions, since they change nothing.
             return;
@@ -156,7 +158,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             return false;
         }
 
-        var rule = simulator.Faults.Rules.LastOrDefault(known => known.Number == number);
+        var rule = Cluster.Faults.Rules.LastOrDefault(known => known.Number == number);
         if (rule is null || rule.HasRunOut)
         {
             return true;
@@ -186,7 +188,7 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
 
         if (past.Info.Noun == SchedulerActions.Noun)
         {
-            return simulator.Observers.Scheduler.View is { IsStopped: true };
+            return observers.Scheduler.View is { IsStopped: true };
         }
 
         if (past.IsInEffect is { } isInEffect)
@@ -194,7 +196,6 @@ internal sealed class RelatedActions(Simulator simulator, IReadOnlyList<StoryDra
             return isInEffect();
         }
 
-        var undoRefusal = simulator.Actions.Check(undoLine)[0];
-        return undoRefusal is null;
+        return Cluster.WouldAccept(undoLine);
     }
 }

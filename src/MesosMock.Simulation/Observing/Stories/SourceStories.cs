@@ -4,20 +4,20 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Begins the stories of failures that no action has asked for: those of the
 /// configuration, and of the operator API.</summary>
-internal sealed class SourceStories(Simulator simulator)
+internal sealed class SourceStories(Observers observers)
 {
     /// <param name="source">A part of the configuration.</param>
     /// <param name="entry">The journal entry that announces it.</param>
     public StoryDraft Begin(ConfiguredSource source, long entry)
     {
         var text = StorySteps.Clip(source.Text);
-        var head = new ActionStory(entry, simulator.Now, text, text)
+        var head = new ActionStory(entry, observers.Cluster.Now, text, text)
         {
             Title = StorySteps.Clip($"configuration: {source.Text}"),
             Source = StorySource.Configuration,
         };
         var isOfAgents = source.Fault?.Definition.Target == FaultTargetKind.Agent;
-        var cause = new StoryCause(simulator)
+        var cause = new StoryCause(observers.Cluster)
         {
             Rules = source.Fault is { } fault ? [fault] : [],
             Ratios = source.Ratios,
@@ -30,7 +30,7 @@ internal sealed class SourceStories(Simulator simulator)
                 || source.Ratios.Any(ratio => !ratio.Key.IsOfResources),
             NeedsDemand = false,
         };
-        return new(head, cause, simulator);
+        return new(head, cause, observers);
     }
 
     /// <param name="call">A call that the master has carried out.</param>
@@ -49,7 +49,7 @@ internal sealed class SourceStories(Simulator simulator)
             [.. hit.Agents.Select(agent => new TouchedTarget(TargetKind.Agent, agent.Id.Value))];
         var line = ActionFormatter.Of(action!); // not refused, so parsed
         var result = new ActionResult(entry, line, type, touched, UndoKind.None, UndoAction: null);
-        var start = new StoryStart(action!, result, simulator); // as above
+        var start = new StoryStart(action!, result, observers); // as above
         var story = start.Begin(rules: [], moment: null);
         story.Cause.HasReachedTask = hit.Tasks.Count > 0;
         var targets = hit.Agents is [] ? "" : $" of {AgentAction.Names(hit.Agents)}";
@@ -58,6 +58,6 @@ internal sealed class SourceStories(Simulator simulator)
             Title = $"operator API: {type}{targets}",
             Source = StorySource.Operator,
         };
-        return new(head, story.Cause, simulator);
+        return new(head, story.Cause, observers);
     }
 }

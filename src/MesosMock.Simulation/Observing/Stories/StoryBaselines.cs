@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Gives the judges their baselines just before a failure, unless an earlier one has a
 /// planned step, or the frameworks are still recovering from it.</summary>
-internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulator simulator)
+internal sealed class StoryBaselines(KeptStories stories, Judges judges, IClusterFacts cluster)
 {
     /// <param name="action">The action; null for a failure of the configuration or an
     /// operator.</param>
@@ -45,12 +45,12 @@ internal sealed class StoryBaselines(KeptStories stories, Judges judges, Simulat
     /// </summary>
     private void KeepResults()
     {
-        var timeForPass = Limits.TimeForPass(simulator.Options.Design);
+        var timeForPass = Limits.TimeForPass(cluster.Options.Design);
         foreach (var story in stories.Undecided)
         {
             // Amid lasting failures, the time since the last calm belongs to no single recovery, so
             // the story's own tasks must have been late.
-            var took = story.End.Failures.Longest / simulator.Clock.Speed;
+            var took = story.End.Failures.Longest / cluster.Clock.Speed;
             var isLate = judges.IsLate(story.Frameworks.Includes)
                 && (stories.Failing is [] || took > timeForPass);
             story.End.KeepResult(isLate);

@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The effects that an action has started, and their progress.</summary>
-internal sealed class StoryCause(Simulator simulator)
+internal sealed class StoryCause(IClusterFacts cluster)
 {
     public const int TasksExaminedMax = 100;
 
@@ -83,21 +83,21 @@ internal sealed class StoryCause(Simulator simulator)
         Rules.Count > 0 && Rules.All(rule => rule.Fired == 0 || rule.Options.DryRun);
 
     public bool IsWindowAhead =>
-        Scheduled.Any(agent => agent.IsRegistered && simulator.Maintenance.IsScheduled(agent));
+        Scheduled.Any(agent => agent.IsRegistered && cluster.FindWindow(agent) is not null);
 
     public bool HasHitNothing => IsUnfired || (NeedsTask && !HasReachedTask) || IsIdleShortage;
 
     /// <summary>Whether the failure has hit something, and has a step that a pass waits for.
     /// </summary>
     public bool HasNextStep =>
-        !HasHitNothing && FindPlannedStep()?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax;
+        !HasHitNothing && FindPlannedStep()?.FindDelay(cluster) <= RecoveryQuestion.HorizonMax;
 
     /// <summary>A shortage has no target but the frameworks that need resources.</summary>
     private bool IsIdleShortage => Shortage is not null && AwaitsDemand;
 
     /// <summary>Whether a pass has to wait for <see cref="FindRest"/>.</summary>
     public bool IsRestAwaited() => Rules.Any(rule => rule.GoesOn)
-        || FindPlannedStep()?.FindDelay(simulator) <= RecoveryQuestion.HorizonMax;
+        || FindPlannedStep()?.FindDelay(cluster) <= RecoveryQuestion.HorizonMax;
 
     /// <summary>Whether the frameworks must still be compared with their work from before the
     /// failure. A failure without an end needs that only while a pass is possible.</summary>
@@ -107,7 +107,7 @@ internal sealed class StoryCause(Simulator simulator)
 
     /// <summary>Whether a ratio still has the value that the action gave it.</summary>
     public bool IsInEffect(SettingValue ratio) =>
-        ratio.Key.Read(simulator.SettingOverrides.Active) == ratio.Value;
+        ratio.Key.Read(cluster.SettingOverrides.Active) == ratio.Value;
 
     public bool HasActiveRatio(Func<EmulationSetting, bool> isMeant) =>
         Ratios.Any(ratio => isMeant(ratio.Key) && IsInEffect(ratio));
@@ -141,7 +141,7 @@ internal sealed class StoryCause(Simulator simulator)
         }
 
         var hasRules = HasTaskRules
-            && ConfiguredFailures.DescribeRules(LiveOptions.Of(simulator.Options)).Count > 0;
+            && ConfiguredFailures.DescribeRules(LiveOptions.Of(cluster.Options)).Count > 0;
         return hasRules ? new(DoubtKind.FaultActive, "a rule of the configuration") : null;
     }
 
@@ -179,7 +179,7 @@ internal sealed class StoryCause(Simulator simulator)
     /// <summary>When one of the action's ratios draws next; null if none draws at an interval.
     /// </summary>
     public Instant? FindNextDraw() => Ratios.Where(IsInEffect)
-        .Select(ratio => simulator.SettingOverrides.FindDraws(ratio.Key))
+        .Select(ratio => cluster.SettingOverrides.FindDraws(ratio.Key))
         .Min(timer => timer is { IsWaiting: true } ? timer.Due : (Instant?)null);
 
     /// <summary>The next scheduled stage of the injected failure; null if the failure is over or
@@ -234,7 +234,7 @@ internal sealed class StoryCause(Simulator simulator)
     private string DescribeWindow()
     {
         var start = Scheduled.Min(agent => agent.Unavailability?.Start.ToInstant());
-        return start - simulator.Now is { Ticks: > 0 } delay
+        return start - cluster.Now is { Ticks: > 0 } delay
             ? $"the maintenance window begins in {SpanText.Countdown(delay)}"
             : "the machine is not down yet";
     }
@@ -248,14 +248,14 @@ internal sealed class StoryCause(Simulator simulator)
             return false;
         }
 
-        var hitsServices = simulator.SettingOverrides.ServiceDraws.Any();
-        var tasks = simulator.FrameworkTable.Known
+        var hitsServices = cluster.SettingOverrides.ServiceDraws.Any();
+        var tasks = cluster.FrameworkTable.Known
             .Where(framework => !framework.IsPhantom)
             .SelectMany(framework => framework.Tasks)
             .Take(TasksExaminedMax)
             .ToList();
         return tasks is not [] && tasks.TrueForAll(
-            task => task.Plan?.Ends is not null && !(hitsServices && task.KeepsRunning(simulator)));
+            task => task.Plan?.Ends is not null && !(hitsServices && task.KeepsRunning(cluster)));
     }
 
     private List<(Agent Agent, AgentOutage Outage)> FindOutages()
@@ -314,7 +314,7 @@ internal sealed class StoryCause(Simulator simulator)
         var first = Rules.SelectMany(rule => rule.Held)
             .Take(TasksExaminedMax)
             .Where(task => task.FailsHealthChecks)
-            .Concat(MadeUnhealthy.Where(simulator.TaskChecks.IsMadeUnhealthy))
+            .Concat(MadeUnhealthy.Where(cluster.IsMadeUnhealthy))
             .Where(task => task.Healthy is not false)
             .SelectMany(task => task.CheckTimers.OfType<HealthChecker>())
             .Min(check => check.IsWaiting ? check.Due : (Instant?)null);
@@ -325,7 +325,7 @@ internal sealed class StoryCause(Simulator simulator)
 
     private PlannedStep? FindEnd()
     {
-        if (Shortage is not null && ReferenceEquals(Shortage, simulator.ResourcePressure.Shortage))
+        if (Shortage is not null && ReferenceEquals(Shortage, cluster.Shortage))
         {
             return new("the shortage has yet to end", Shortage.Until)
             {
@@ -336,13 +336,13 @@ internal sealed class StoryCause(Simulator simulator)
 
         if (Scheduled is not [])
         {
-            var hasWindow = Scheduled.Any(agent => MaintenanceAction.HasWindow(agent, simulator));
-            var isOwn = hasWindow && EndsAt >= simulator.Now;
+            var hasWindow = Scheduled.Any(agent => MaintenanceAction.HasWindow(agent, cluster));
+            var isOwn = hasWindow && EndsAt >= cluster.Now;
             var end = new PlannedStep("the maintenance window has yet to end", EndsAt);
             return isOwn ? end with { Coming = "the maintenance window ends" } : null;
         }
 
-        return EndsAt > simulator.Now
+        return EndsAt > cluster.Now
             ? new("its time is not over yet", EndsAt) { Coming = "the failure ends" }
             : null;
     }
@@ -358,7 +358,7 @@ internal sealed class StoryCause(Simulator simulator)
         };
 
         // The action's answer and the top line count to the next leader, too.
-        return rule.Fault is MasterFailover { LeadsAt: var leadsAt } && leadsAt > simulator.Now
+        return rule.Fault is MasterFailover { LeadsAt: var leadsAt } && leadsAt > cluster.Now
             ? end with { Coming = "a master leads", ComesAt = leadsAt }
             : end;
     }

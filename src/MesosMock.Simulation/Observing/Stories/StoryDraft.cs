@@ -1,7 +1,7 @@
 namespace MesosMock.Simulation.Stories;
 
 /// <summary>The story of one action while it is recorded.</summary>
-internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator simulator)
+internal sealed class StoryDraft(ActionStory head, StoryCause cause, Observers observers)
 {
     // The most tasks whose states a story remembers. Beyond this, the story may list a resent
     // update twice.
@@ -46,17 +46,17 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
     public StorySteps Steps { get; } = new(head.Time);
 
-    public StoryEnd End { get; } = new(head.Time, cause, simulator);
+    public StoryEnd End { get; } = new(head.Time, cause, observers);
 
-    public StoryHits Hits { get; } = new(simulator);
+    public StoryHits Hits { get; } = new(observers);
 
     public ToldOfStory Told { get; } = new();
 
-    public HitFrameworks Frameworks { get; } = new(simulator);
+    public HitFrameworks Frameworks { get; } = new(observers);
 
-    public StoryStops Stops { get; } = new(head, simulator);
+    public StoryStops Stops { get; } = new(head, observers);
 
-    public ExcerptDraft Excerpt { get; } = new(head, simulator);
+    public ExcerptDraft Excerpt { get; } = new(head, observers);
 
     /// <summary>Null while no task or job is missing.</summary>
     public OfferEvidence? Evidence { get; private set; }
@@ -107,21 +107,23 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         .Where(finding => finding.Severity > Severity.Hint)
         .MaxBy(finding => finding.Severity);
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     /// <summary>Starts or resumes recording the story, because its action has had an effect, at
     /// once or much later.</summary>
     public void Follow()
     {
         IsFollowed = true;
         EndedAt = null;
-        LastEffect = simulator.Observers.RealTime.Now;
+        LastEffect = observers.RealTime.Now;
         LastEntry = OpenEnded;
     }
 
     public void StopFollowing()
     {
         IsFollowed = false;
-        EndedAt = simulator.Now;
-        LastEntry = simulator.Journal.Last;
+        EndedAt = Cluster.Now;
+        LastEntry = Cluster.Journal.Last;
         Excerpt.Take(this);
         _view = null;
     }
@@ -141,7 +143,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         End.OnEffectOfNextAction();
         cause.EndsAt = null;
         End.OnRepair(action, title);
-        Add(simulator.Now, StepText.OfRepair(title), isCaused: false);
+        Add(Cluster.Now, StepText.OfRepair(title), isCaused: false);
     }
 
     /// <summary>A framework has noticed the action, perhaps after the story's verdict.</summary>
@@ -169,7 +171,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         // The master rescinds the earlier offers of an agent when that gets a window.
         if (cause.Scheduled is not [] && task.LaunchedAt > head.Time)
         {
-            Add(simulator.Now, StepText.OfIgnoredWindow(task), isCaused: false);
+            Add(Cluster.Now, StepText.OfIgnoredWindow(task), isCaused: false);
         }
     }
 
@@ -180,7 +182,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         {
             _hasUnlistedFailures = true;
             const string Text = "too many failures to list; the Timeline has them";
-            Add(simulator.Now, new(StoryStepKind.Cluster, Text), isCaused: true);
+            Add(Cluster.Now, new(StoryStepKind.Cluster, Text), isCaused: true);
         }
     }
 
@@ -211,7 +213,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         _findings.RemoveAll(withdrawn.Contains);
         withdrawn.ForEach(kept => Steps.Remove(MistakeText.StepOf(kept.Finding)));
         var text = $"lint {finding.Rule} is withdrawn: the time limits are off";
-        Add(simulator.Now, new(StoryStepKind.Cluster, text), isCaused: false);
+        Add(Cluster.Now, new(StoryStepKind.Cluster, text), isCaused: false);
     }
 
     public void Add(Lapse lapse)
@@ -265,7 +267,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
             return true;
         }
 
-        var account = simulator.Observers.Jobs.Of(task.Framework);
+        var account = observers.Jobs.Of(task.Framework);
         return account.FindLaunch(task.Id)?.Job is { } job && !account.IsAlike(job)
             && job.Launches.Any(launch => launch.WasLost && Knows(launch.Id));
     }
@@ -295,8 +297,8 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <summary>Whether a judgement ends the story's recording.</summary>
     public bool IsDecidedBy(Judgement judgement)
     {
-        var design = simulator.Options.Design;
-        var sinceLastEffect = simulator.Observers.RealTime.Now - LastEffect;
+        var design = Cluster.Options.Design;
+        var sinceLastEffect = observers.RealTime.Now - LastEffect;
         var isSteady = judgement.Problem is null;
         if (isSteady || judgement.Verdict == Verdict.Fail)
         {
@@ -306,7 +308,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         }
 
         return judgement.Doubt is { IsFinal: true }
-            && sinceLastEffect >= simulator.Observers.TimeLimits.OfStories.Prompt;
+            && sinceLastEffect >= observers.TimeLimits.OfStories.Prompt;
     }
 
     /// <summary>Notes the framework's work before the failure, and its growth afterwards.</summary>
@@ -355,7 +357,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         var names = JobsText.NameTwice(twice.ConvertAll(job => jobs.Account.Describe(job).Title));
         if (names is not null && StorySteps.Keep(names) is var text && text != _twice?.Text)
         {
-            var first = twice.Min(job => job.Finished?.EndedAt) ?? simulator.Now;
+            var first = twice.Min(job => job.Finished?.EndedAt) ?? Cluster.Now;
             var after = _twice?.After ?? (first - head.Time);
             _twice = new StoryStep(after, StoryStepKind.Cluster, text, IsCaused: false);
             _view = null;
@@ -387,7 +389,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
 
         if (judgement is { Verdict: Verdict.Fail, Problem.Kind: ProblemKind.ProcessEnded })
         {
-            _output.AddRange(CrashOutput.StepsOf(head, simulator));
+            _output.AddRange(CrashOutput.StepsOf(head, observers));
         }
 
         var recoveryBefore = End.FirmRecovery;
@@ -395,10 +397,10 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
         Hits.Choose(End.Problem ?? End.Difference, _work?.Services ?? 0);
         Excerpt.OnJudgement(this);
         _openTasks = End.Problem is null ? [] : FindOpenTasks();
-        _probeFailedAt = End.Problem?.Output is [_, ..] ? _probeFailedAt ?? simulator.Now : null;
+        _probeFailedAt = End.Problem?.Output is [_, ..] ? _probeFailedAt ?? Cluster.Now : null;
         if (followed.Contains(this))
         {
-            Evidence = OfferEvidence.Follow(Evidence, this, simulator);
+            Evidence = OfferEvidence.Follow(Evidence, this, observers);
         }
 
         if (recoveryBefore is { } time && End is { FirmRecovery: null, Difference: null }
@@ -424,9 +426,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     {
         var delay = cause.FindDelay();
         var planned = cause.FindPlannedStep();
-        var text = new StoryEndText(End, head.Time, cause, simulator);
+        var text = new StoryEndText(End, head.Time, cause, Cluster);
         var draw = text.DescribeNextDraw();
-        var countdown = planned?.Describe(simulator.Now) + draw;
+        var countdown = planned?.Describe(Cluster.Now) + draw;
         Pending pending = new(owed, delay, planned, countdown, End.Difference);
         if (!IsFollowed && _view?.Pending == pending && !KeepsFailing
             && ReferenceEquals(_view.Story.Excerpt, Excerpt.Taken))
@@ -516,9 +518,9 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// </summary>
     private TimeSpan FindCalmLeft()
     {
-        var sinceLastEffect = simulator.Observers.RealTime.Now - LastEffect;
+        var sinceLastEffect = observers.RealTime.Now - LastEffect;
         var ofJudge = End.Judgement.Problem?.CalmLeft ?? TimeSpan.Zero;
-        return Durations.Max(ofJudge, simulator.Options.Design.CalmTime - sinceLastEffect);
+        return Durations.Max(ofJudge, Cluster.Options.Design.CalmTime - sinceLastEffect);
     }
 
     /// <summary>The steps that explain the story, such as the health probe's output.</summary>
@@ -575,7 +577,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Simulator s
     /// <inheritdoc cref="ActionStory.OpenTasks"/>
     private string[] FindOpenTasks()
     {
-        var open = simulator.FrameworkTable.Known.SelectMany(known => known.Succession.Open)
+        var open = Cluster.FrameworkTable.Known.SelectMany(known => known.Succession.Open)
             .Where(task => Knows(task.Id.Value))
             .Take(NamesMax)
             .ToList();

@@ -4,8 +4,8 @@ namespace MesosMock.Simulation.Stories;
 /// <see cref="StoryEndText"/> puts that into words.</summary>
 /// <param name="start">When the action ran.</param>
 /// <param name="cause">The effects that the action has started.</param>
-/// <param name="simulator">The cluster.</param>
-internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simulator)
+/// <param name="observers">The cluster's observers.</param>
+internal sealed class StoryEnd(Instant start, StoryCause cause, Observers observers)
 {
     private const int UnverifiedMax = 3;
 
@@ -51,7 +51,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     public IReadOnlyList<Problem> Differences => Verdicts.Merge(
     [
         .. _differences.Concat(Judgement.Differences)
-            .Select(one => Retries.Revise(one).WithAnswer(simulator.Options.Design))
+            .Select(one => Retries.Revise(one).WithAnswer(Cluster.Options.Design))
             .OfType<Problem>(),
     ]);
 
@@ -74,7 +74,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// </summary>
     public TimeSpan LongestBlame { get; private set; }
 
-    public FailureCount Failures { get; } = new(simulator);
+    public FailureCount Failures { get; } = new(observers);
 
     /// <summary>When the failure happened that the last line is about; null for the story's start.
     /// </summary>
@@ -134,7 +134,9 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     private Judgement WorstPass => Verdicts.WithDifferences(
         _passed.HasRecovered || Differences is [] ? _passed : Verdicts.Passed, Differences);
 
-    private TimeSpan Prompt => Limits.Of(simulator.Options.Design).Prompt;
+    private TimeSpan Prompt => Limits.Of(Cluster.Options.Design).Prompt;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>Notes how far the story had got, since its export repeats both actions.</summary>
     public void OnNextAction()
@@ -148,13 +150,13 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// <summary>Another action may end the present problem, in place of the framework.</summary>
     public void OnEffectOfNextAction()
     {
-        var isTimed = simulator.Observers.TimeLimits.WereOnFor(Prompt);
+        var isTimed = observers.TimeLimits.WereOnFor(Prompt);
         var mayFail = isTimed && Problem?.AtWorst is null;
         var problem = mayFail && !_hasNextEffect ? FindOpenProblem(start) : null;
-        _leftToNextAction ??= problem?.Length >= Prompt * simulator.Clock.Speed ? problem : null;
+        _leftToNextAction ??= problem?.Length >= Prompt * Cluster.Clock.Speed ? problem : null;
         _hasNextEffect = true;
         _isRecoveryOvertaken = LastRecovery is not null;
-        _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: false) : null;
+        _actionDuringProblem = _isHarmed ? (Cluster.Now, IsRepair: false) : null;
     }
 
     /// <summary>The next failure gets a new baseline, so this one's result so far is final.
@@ -181,7 +183,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     {
         if (Judgement.Verdict != Verdict.Fail)
         {
-            FailedAt = simulator.Now;
+            FailedAt = Cluster.Now;
             FirstRecovery = null;
             LastRecovery = null;
         }
@@ -191,10 +193,10 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
     /// injected failure.</summary>
     public void OnRepair(long action, string title)
     {
-        _repair = new StoryUndo(action, simulator.Now, OpenProblem: null) { Title = title };
+        _repair = new StoryUndo(action, Cluster.Now, OpenProblem: null) { Title = title };
         _isRepairNewest = true;
         _hasNextEffect = false;
-        _actionDuringProblem = _isHarmed ? (simulator.Now, IsRepair: true) : null;
+        _actionDuringProblem = _isHarmed ? (Cluster.Now, IsRepair: true) : null;
         _blamedSince = null;
     }
 
@@ -285,7 +287,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
             FullOutage = cause.FullOutage,
             Lasting = cause.FindLasting(),
             Planned = planned,
-            PlannedDelay = planned?.FindDelay(simulator),
+            PlannedDelay = planned?.FindDelay(Cluster),
             HasCountedFailures = HasCountedFailures,
             CopesWithRatio = copesWithRatio && cause.Rules is [],
             BlamedFor = _blamedFor,
@@ -296,11 +298,11 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
 
     private void OnProblem(Problem problem, Instant changedAt)
     {
-        var realNow = simulator.Observers.RealTime.Now;
-        ProblemSeenAt = simulator.Now;
+        var realNow = observers.RealTime.Now;
+        ProblemSeenAt = Cluster.Now;
         if (Judgement.Doubt is null)
         {
-            _blamedSince ??= (At: simulator.Now, RealTime: realNow);
+            _blamedSince ??= (At: Cluster.Now, RealTime: realNow);
             _blamedFor = realNow - _blamedSince.Value.RealTime;
             LongestBlame = Durations.Max(LongestBlame, _blamedFor);
         }
@@ -350,7 +352,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Simulator simula
         // An unrecoverable problem counts as lasting at once, so the minimum duration of a lasting
         // problem is added to its age.
         var length = problem.IsFinal ? LastingProblem.LengthMin + _blamedFor : _blamedFor;
-        return new(since.At - from, length * simulator.Clock.Speed, JudgementText.Still(problem));
+        return new(since.At - from, length * Cluster.Clock.Speed, JudgementText.Still(problem));
     }
 }
 

@@ -4,9 +4,9 @@ namespace MesosMock.Simulation.Stories;
 /// <param name="end">How far the recovery has got.</param>
 /// <param name="start">When the action ran.</param>
 /// <param name="cause">The effects that the action has started.</param>
-/// <param name="simulator">The cluster.</param>
+/// <param name="cluster">The cluster.</param>
 internal sealed class StoryEndText(
-    StoryEnd end, Instant start, StoryCause cause, Simulator simulator)
+    StoryEnd end, Instant start, StoryCause cause, IClusterFacts cluster)
 {
     private string Unharmed =>
         end.Failures.Losses is { } losses ? $"{losses}, but steady" : "no harm";
@@ -24,7 +24,7 @@ internal sealed class StoryEndText(
             // The countdown to the next leader, or to the detection, says all of it.
             (StoryState.Excused, _, { } doubt)
                 when facts is { IsWatched: true, Planned: { } step } && step.Ends(doubt) =>
-                AddWait(Describe(doubt), step) with { Summary = step.Describe(simulator.Now) },
+                AddWait(Describe(doubt), step) with { Summary = step.Describe(cluster.Now) },
             (StoryState.Missed or StoryState.Excused, _, { } doubt) =>
                 AddWait(Describe(doubt, facts), facts.IsWatched ? facts.Planned : null),
             (StoryState.Reacting or StoryState.Harmed, { } problem, _) => Describe(problem),
@@ -53,7 +53,7 @@ internal sealed class StoryEndText(
     /// <summary>Says when a ratio that has hit nothing yet draws again.</summary>
     /// <returns>Null if it has hit something, or does not draw at an interval.</returns>
     public string? DescribeNextDraw() => end.Failures.Count == 0 && cause.FindNextDraw() is { } at
-        ? $"next draw in {SpanText.Countdown(at - simulator.Now)}"
+        ? $"next draw in {SpanText.Countdown(at - cluster.Now)}"
         : null;
 
     /// <returns>Null if the framework has not been weak.</returns>
@@ -179,7 +179,7 @@ internal sealed class StoryEndText(
         }
 
         var wait = new StoryWait(planned.Change, planned.ReturningAgents);
-        return line.Await(planned.Describe(simulator.Now), wait);
+        return line.Await(planned.Describe(cluster.Now), wait);
     }
 
     private LastLine AddDifference(LastLine line, Judgement pass)
@@ -199,7 +199,7 @@ internal sealed class StoryEndText(
             };
         }
 
-        var limit = SpanText.Tenths(Limits.TimeForPass(simulator.Options.Design));
+        var limit = SpanText.Tenths(Limits.TimeForPass(cluster.Options.Design));
         return new($"{line.Text}; a recovery that takes over {limit} is weak")
         {
             Summary = JudgementText.Slow,
@@ -213,8 +213,8 @@ internal sealed class StoryEndText(
     /// </summary>
     private LastLine Describe(Doubt doubt, StoryFacts facts)
     {
-        var at = facts.IsFollowed ? OutageDetection.Find(doubt, simulator) : null;
-        var summary = JudgementText.SummaryOf(doubt, untilDetection: at - simulator.Now);
+        var at = facts.IsFollowed ? OutageDetection.Find(doubt, cluster) : null;
+        var summary = JudgementText.SummaryOf(doubt, untilDetection: at - cluster.Now);
         return Describe(doubt) with { Summary = summary };
     }
 
@@ -250,7 +250,7 @@ internal sealed class StoryEndText(
 
     private LastLine Describe(Problem problem)
     {
-        var until = end.Judgement.Verdict == Verdict.Fail ? end.ProblemSeenAt : simulator.Now;
+        var until = end.Judgement.Verdict == Verdict.Fail ? end.ProblemSeenAt : cluster.Now;
         var time = $" after {SpanText.Rough(until - (end.FailedAt ?? start))}";
         return new(JudgementText.Still(problem, time)) { Summary = JudgementText.Still(problem) };
     }

@@ -36,17 +36,17 @@ internal static class StoryEntries
     };
 
     /// <summary>The step that an entry stands for; null if it is no step.</summary>
-    public static StepText? StepOf(in JournalEntry entry, Simulator simulator)
+    public static StepText? StepOf(in JournalEntry entry, IClusterFacts cluster)
     {
         var isSilent =
-            entry.Kind == JournalKind.Event && HasSilentStream(entry.Framework, simulator);
+            entry.Kind == JournalKind.Event && HasSilentStream(entry.Framework, cluster);
         return StepText.Of(entry, arrives: !isSilent);
     }
 
-    private static bool HasSilentStream(string? frameworkName, Simulator simulator)
+    private static bool HasSilentStream(string? frameworkName, IClusterFacts cluster)
     {
-        var shapes = simulator.Faults.Shapes;
-        return !shapes.IsEmpty && simulator.FrameworkTable.Known.Any(
-            known => known.Info.Name == frameworkName && shapes.IsSilent(known.StreamId));
+        var faults = cluster.Faults;
+        return faults.ShapesStreams && cluster.FrameworkTable.Known.Any(
+            known => known.Info.Name == frameworkName && faults.IsSilent(known.StreamId));
     }
 }

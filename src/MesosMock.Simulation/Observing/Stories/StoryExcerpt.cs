@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Stories;
 internal sealed record StoryExcerpt(IReadOnlyList<OutputLine> Output, Timeline? Picture);
 
 /// <summary>Takes the excerpt of one story.</summary>
-internal sealed class ExcerptDraft(ActionStory head, Simulator simulator)
+internal sealed class ExcerptDraft(ActionStory head, Observers observers)
 {
     /// <summary>A story keeps this many lines from its start, and as many from its end.</summary>
     public const int LinesPerEnd = 1_000;
@@ -28,7 +28,7 @@ internal sealed class ExcerptDraft(ActionStory head, Simulator simulator)
     /// <summary>Null before the story's first verdict.</summary>
     public StoryExcerpt? Taken { get; private set; }
 
-    private IReadOnlyList<OutputLine> Output => simulator.Observers.Scheduler.View?.Output ?? [];
+    private IReadOnlyList<OutputLine> Output => observers.Scheduler.View?.Output ?? [];
 
     /// <summary>Saves the story's first lines early, since the log may drop them before the
     /// verdict. Takes the excerpt as soon as the story fails, since a failed story stays open for
@@ -61,9 +61,9 @@ internal sealed class ExcerptDraft(ActionStory head, Simulator simulator)
         _isShortened = false;
         var since = LinesSince((head with { Hits = story.Hits.Views }).FirstEntry);
         var lines = FindFirst(since).UnionBy(since.TakeLast(LinesPerEnd), line => line.Number);
-        Taken = new([.. lines], simulator.Observers.Timeline?.Read());
+        Taken = new([.. lines], observers.Timeline?.Read());
 
-        var whole = simulator.Observers.Stories.Drafts.Select(other => other.Excerpt)
+        var whole = observers.Stories.Drafts.Select(other => other.Excerpt)
             .Where(excerpt => excerpt is { Taken: not null, _isShortened: false })
             .OrderBy(excerpt => excerpt._isOfFailure);
         foreach (var excerpt in whole.SkipLast(PicturesMax))

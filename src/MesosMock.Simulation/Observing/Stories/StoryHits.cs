@@ -35,7 +35,7 @@ internal sealed record StoryHit(long Sequence, Instant Time, string? Line, Actio
 
 /// <summary>Keeps the newest failures of one story, and those that its framework has not mended.
 /// </summary>
-internal sealed class StoryHits(Simulator simulator)
+internal sealed class StoryHits(Observers observers)
 {
     private const int RecentMax = 128;
     private const int OlderMax = 8;
@@ -74,13 +74,15 @@ internal sealed class StoryHits(Simulator simulator)
 
     private IEnumerable<Hit> All => _older.Concat(_recent);
 
+    private IClusterFacts Cluster => observers.Cluster;
+
     public void Add(FailureHit failure)
     {
         var framework = failure.Tasks is [var task, ..] ? task.Framework : null;
         var running = framework?.TaskCounts.Tracked(Protocol.V1.TaskState.Running) ?? 0;
-        var hit = new Hit(failure, simulator.Journal.Last + 1, simulator.Now, running)
+        var hit = new Hit(failure, Cluster.Journal.Last + 1, Cluster.Now, running)
         {
-            IsAcknowledged = simulator.PendingStatuses.Count == 0,
+            IsAcknowledged = Cluster.PendingStatuses.Count == 0,
         };
         if (First == 0)
         {
@@ -118,8 +120,8 @@ internal sealed class StoryHits(Simulator simulator)
         }
 
         var end = named is null && !unmended.Any()
-            ? simulator.Now
-            : last.Time + (CauseTimeMax * simulator.Clock.Speed);
+            ? Cluster.Now
+            : last.Time + (CauseTimeMax * Cluster.Clock.Speed);
         _chosen = [.. All.TakeWhile(hit => hit.Time <= end)];
         IsPartial = _chosen.Length > RepeatedMax || _chosen[0].Sequence != First;
         if (IsPartial)
@@ -132,14 +134,14 @@ internal sealed class StoryHits(Simulator simulator)
     }
 
     private bool IsOld(Hit hit) =>
-        simulator.Now - hit.Time > LastingProblem.LengthMin * simulator.Clock.Speed;
+        Cluster.Now - hit.Time > LastingProblem.LengthMin * Cluster.Clock.Speed;
 
     private bool IsOpen(Hit hit) => hit.Failure.Tasks.Any(IsOpen);
 
     /// <summary>A job, or a task that its framework has killed, needs a replacement only if the
     /// judge misses it.</summary>
     private bool IsOpen(ClusterTask task) => task.Framework.Succession.IsOpen(task)
-        ? simulator.Observers.IsService(task) || IsNamed(task)
+        ? observers.IsService(task) || IsNamed(task)
         : task is { IsKillAsked: true, IsReplaced: false } && IsNamed(task);
 
     private bool IsNamed(ClusterTask task) => _problem is { Tasks: var names }
@@ -160,7 +162,7 @@ internal sealed class StoryHits(Simulator simulator)
         // One search serves all failures.
         var tasksOfHit = TaskIdentities.TasksMax / Math.Max(1, _chosen.Length);
         var tasks = _chosen.SelectMany(hit => hit.Failure.Tasks.Take(tasksOfHit)).Distinct();
-        var identities = simulator.TaskIdentities.Describe(tasks, isAction: false)
+        var identities = Cluster.Identify(tasks)
             .ToLookup(task => (task.Id, task.LaunchedAt));
         return Array.ConvertAll(_chosen, hit =>
         {

@@ -18,11 +18,11 @@ internal sealed record StoryMoment(int Staging, int Starting, int Running, bool 
 
     public bool HasStartingTasks => Staging + Starting > 0;
 
-    public static StoryMoment Of(Framework framework, Simulator simulator) => new(
+    public static StoryMoment Of(Framework framework, IClusterFacts cluster) => new(
         framework.TaskCounts.Tracked(TaskState.Staging),
         framework.TaskCounts.Tracked(TaskState.Starting),
         framework.TaskCounts.Tracked(TaskState.Running),
-        IsAcknowledged: simulator.PendingStatuses.Count == 0)
+        IsAcknowledged: cluster.PendingStatuses.Count == 0)
     {
         Framework = framework.Info.Name,
     };

@@ -2,9 +2,9 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Polls the judges, and gives each undecided story the judgement on the frameworks that
 /// its failure has hit.</summary>
-internal sealed class StoryPoll(KeptStories stories, Judges judges, Simulator simulator)
+internal sealed class StoryPoll(KeptStories stories, Judges judges, Observers observers)
 {
-    public FrameworkEnds Ends { get; } = new(stories, judges, simulator);
+    public FrameworkEnds Ends { get; } = new(stories, judges, observers);
 
     /// <param name="changedAt">When tasks or streams last changed.</param>
     /// <returns>The stories that have their verdicts now.</returns>
@@ -31,7 +31,7 @@ internal sealed class StoryPoll(KeptStories stories, Judges judges, Simulator si
         {
             var frameworks = story.Frameworks;
             var judgement = frameworks.Judge(judgements, story.Cause);
-            var timeLeft = simulator.Observers.Cut(judgement.TimeLeft, frameworks.Includes);
+            var timeLeft = observers.Cut(judgement.TimeLeft, frameworks.Includes);
             judgement = judgement with { TimeLeft = timeLeft };
             judgement = areSeveral ? ProblemOwners.Name(judgement) : judgement;
             story.End.NamesOwner |= areSeveral;
@@ -70,7 +70,7 @@ internal sealed class StoryPoll(KeptStories stories, Judges judges, Simulator si
                 one => one.Problem is { } problem && story.Frameworks.Includes(problem.Framework));
             if (earlier is not null)
             {
-                story.OnJudgement(earlier, simulator.Now, running: null, stories.Followed);
+                story.OnJudgement(earlier, observers.Cluster.Now, running: null, stories.Followed);
             }
         }
     }

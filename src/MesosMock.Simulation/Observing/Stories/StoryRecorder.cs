@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 /// the linter it only observes: it sets no timer and writes no entry, so a run is the same without
 /// it. Waits and tests hear only of the failures that actions have asked for.
 /// </summary>
-internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjectedFailures
+internal sealed class StoryRecorder(Observers observers, Judges judges) : IInjectedFailures
 {
     // With this many pauses between them, the polls for a reader take 1 % of the time at most.
     private const int ReaderPauses = 4;
@@ -17,7 +17,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     private readonly List<ClusterTask> _launches = [];
     private readonly List<ClusterTask> _unheardOfRunningAction = [];
     private readonly FailureRate _rate = new();
-    private readonly LateHarm _lateHarm = new(judges, simulator);
+    private readonly LateHarm _lateHarm = new(judges, observers);
 
     // The journal entries of the action that runs now; its story begins when it has succeeded.
     private List<JournalEntry>? _entriesOfRunningAction;
@@ -40,11 +40,11 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// <inheritdoc cref="KeptStories.Followed"/>
     public IReadOnlyList<StoryDraft> Followed => _stories.Followed;
 
-    public ToldFailures Told { get; } = new(simulator);
+    public ToldFailures Told { get; } = new(observers);
 
-    public ActionLog Actions => field ??= new(_stories.All, simulator);
+    public ActionLog Actions => field ??= new(_stories.All, Cluster);
 
-    public FailureReach Reach => field ??= new(Causes, judges, simulator);
+    public FailureReach Reach => field ??= new(Causes, judges, observers);
 
     public bool IsEmpty => _stories.OfActions.Count == 0;
 
@@ -77,12 +77,12 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
             // Polls the frameworks' health at once while the clock is paused, since the poll
             // interval would never elapse.
-            if (NeedsTurns && _hasChanged && simulator.Clock.IsPaused)
+            if (NeedsTurns && _hasChanged && Cluster.Clock.IsPaused)
             {
                 PollJudges();
             }
 
-            var allOwed = simulator.Observers.Linter?.FindOwed() ?? [];
+            var allOwed = observers.Linter?.FindOwed() ?? [];
             var owedByStory = allOwed.ToLookup(
                 one => Causes.FindByEntry(one.Owed.Entry, hit => hit.Includes(one.Framework)),
                 one => one.Owed.Text);
@@ -99,17 +99,19 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// Reading each journal entry took a sixth of the simulator's time in a load test.</summary>
     private bool OnlyCounts => IsEmpty && _rate.IsHigh(Now);
 
-    private TimeSpan Now => simulator.Observers.RealTime.Now;
+    private TimeSpan Now => observers.RealTime.Now;
 
     private CauseTracer Causes => _stories.Causes;
 
-    private UncausedSteps Uncaused => field ??= new(_stories, simulator);
+    private UncausedSteps Uncaused => field ??= new(_stories, observers);
 
-    private ActionEffects Effects => field ??= new(_stories, judges, simulator);
+    private ActionEffects Effects => field ??= new(_stories, judges, observers);
 
-    private StoryPoll Polls => field ??= new(_stories, judges, simulator);
+    private StoryPoll Polls => field ??= new(_stories, judges, observers);
 
-    private FailureProgress Progress => field ??= new(_stories.OfActions, simulator);
+    private FailureProgress Progress => field ??= new(_stories.OfActions, observers);
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     public IEnumerable<Problem> FindDifferences(long after) => _stories.OfActions
         .Where(story => story.Head.Sequence > after)
@@ -128,7 +130,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     /// judging their recovery.</summary>
     public void BeforeAction(ActionInfo info)
     {
-        if (!simulator.Journal.IsKept || !info.HasStory)
+        if (!Cluster.Journal.IsKept || !info.HasStory)
         {
             return;
         }
@@ -143,15 +145,15 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _firedByAction = null;
         Reach.BeforeAction();
         _moment = judges.Tested is { } tested
-            ? StoryMoment.Of(tested, simulator) with { WasAway = judges.IsTestedAway }
+            ? StoryMoment.Of(tested, Cluster) with { WasAway = judges.IsTestedAway }
             : null;
-        _lastOldRule = simulator.Faults.Rules is [.., var last] ? last.Number : 0;
+        _lastOldRule = Cluster.Faults.Rules is [.., var last] ? last.Number : 0;
     }
 
     /// <summary>Adds the story of a part of the configuration. It waits for its first failure.
     /// </summary>
     public void Begin(ConfiguredSource source, long entry) =>
-        _stories.Keep(new SourceStories(simulator).Begin(source, entry));
+        _stories.Keep(new SourceStories(observers).Begin(source, entry));
 
     /// <summary>Notes the frameworks' state before a ratio, a rule or a fault changes it.</summary>
     /// <returns>The story, if this failure opens it; else null.</returns>
@@ -200,7 +202,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public void BeforeOperatorCall(Protocol.V1.Master.Call call)
     {
-        _operatorHit = simulator.Journal.IsKept ? new OperatorFailures(simulator).Find(call) : null;
+        _operatorHit = Cluster.Journal.IsKept ? new OperatorFailures(Cluster).Find(call) : null;
         if (_operatorHit is not null)
         {
             TakeBaselines(action: null);
@@ -220,7 +222,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         _entriesOfRunningAction = null;
-        var story = isDone ? new SourceStories(simulator).Begin(call, hit, entry) : null;
+        var story = isDone ? new SourceStories(observers).Begin(call, hit, entry) : null;
         if (story is not null)
         {
             story.Hits.Add(hit);
@@ -249,7 +251,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         }
 
         var problems = Polls.FindProblems();
-        var start = new StoryStart(action, result, simulator) { IsStep = repaired is not [] };
+        var start = new StoryStart(action, result, observers) { IsStep = repaired is not [] };
         var own = start.NeedsOwnStory(entries) ? Begin(start) : null;
         Reach.AfterAction(action.Action.Info, own, repaired);
         own?.LackBefore = judges.All.Where(own.Frameworks.Includes).Sum(judge => judge.Lack);
@@ -283,13 +285,13 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             }
         }
 
-        Lapses.Watch(entry, Causes, simulator);
+        Lapses.Watch(entry, Causes, observers);
         var cause = Causes.Trace(entry);
         cause?.Frameworks.OnEffect(entry, cause.Cause);
         Progress.Observe(entry, cause);
         Told.Observe(entry, cause);
         var isRelevant = cause is not null || Uncaused.MayBeRelevant(entry);
-        if (!isRelevant || StoryEntries.StepOf(entry, simulator) is not { } text)
+        if (!isRelevant || StoryEntries.StepOf(entry, Cluster) is not { } text)
         {
             return;
         }
@@ -306,7 +308,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     public void OnLaunch(ClusterTask task)
     {
-        if (simulator.Faults.Launches is not null && !task.Framework.IsPhantom)
+        if (Cluster.Faults.MayHitLaunches && !task.Framework.IsPhantom)
         {
             Causes.OnLaunch(task);
         }
@@ -332,13 +334,14 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         {
             _unheardOfRunningAction.Add(task);
         }
-        else if ((Causes.Due ?? Causes.FindRememberedCause(simulator.Timers.Cause)) is { } story)
+        else if ((Causes.Due ?? Causes.FindRememberedCause(Cluster.Journal.CurrentCause))
+            is { } story)
         {
             story.Cause.HasReachedTask = true;
             story.End.Failures.OnHit(task);
             story.Frameworks.Add(task.Framework);
             GiveMoreTime(story);
-            NoteChange(simulator.Now);
+            NoteChange(Cluster.Now);
         }
     }
 
@@ -348,9 +351,9 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
     {
         if (!finding.IsIgnored)
         {
-            var newest = evidence.Where(entry => entry > 0).DefaultIfEmpty(simulator.Journal.Last);
+            var newest = evidence.Where(entry => entry > 0).DefaultIfEmpty(Cluster.Journal.Last);
             var story = Causes.FindByEntry(newest.Max(), hit => hit.Includes(finding));
-            story?.Add(finding, simulator.Now, Causes.FindAll(evidence));
+            story?.Add(finding, Cluster.Now, Causes.FindAll(evidence));
         }
     }
 
@@ -437,7 +440,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         _stories.Undecided.FindAll(story => story.End.Judgement.Verdict == Verdict.Fail)
             .ForEach(StopFollowing);
         Polls.RenewSpared();
-        new StoryBaselines(_stories, judges, simulator).Take(action);
+        new StoryBaselines(_stories, judges, Cluster).Take(action);
     }
 
     /// <summary>Adds what an action has done before its story could begin.</summary>
@@ -457,7 +460,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
         story.OnUnlistedFailure();
         GiveMoreTime(story);
-        NoteChange(simulator.Now);
+        NoteChange(Cluster.Now);
     }
 
     private void GiveMoreTime(StoryDraft story)
@@ -474,7 +477,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
 
     private StoryDraft Begin(StoryStart start)
     {
-        FaultRule[] rules = [.. simulator.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
+        FaultRule[] rules = [.. Cluster.Faults.Rules.Where(rule => rule.Number > _lastOldRule)];
         var story = start.Begin(rules, _moment);
         if (_firedByAction is { } hit)
         {
@@ -540,7 +543,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
         {
             // Restarts the health condition's counts: what the framework did before it learned of
             // this failure says nothing about its recovery.
-            simulator.Observers.Health?.RestartCounts();
+            observers.Health?.RestartCounts();
         }
     }
 
@@ -576,7 +579,7 @@ internal sealed class StoryRecorder(Simulator simulator, Judges judges) : IInjec
             _stories.Undecided.ToList().ForEach(StopFollowing);
         }
 
-        var decided = Polls.Run(_hasChanged ? _changedAt : simulator.Now);
+        var decided = Polls.Run(_hasChanged ? _changedAt : Cluster.Now);
         _hasChanged = false;
         _polledAt = Now;
         decided.ForEach(StopFollowing);

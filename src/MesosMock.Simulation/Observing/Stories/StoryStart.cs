@@ -2,12 +2,14 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Begins the story of an action that has just run: says what must happen before the
 /// action takes effect, and suggests another action if this one will hit nothing.</summary>
-internal sealed class StoryStart(ParsedAction action, ActionResult result, Simulator simulator)
+internal sealed class StoryStart(ParsedAction action, ActionResult result, Observers observers)
 {
     /// <summary>Whether the action has ended other stories, and so is a step of them.</summary>
     public bool IsStep { get; init; }
 
     private ActionRole Role => action.Action.Info.Role;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>
     /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster.
@@ -33,7 +35,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         var agents = FindAgents();
         var head = new ActionStory(
             result.Sequence,
-            simulator.Now,
+            Cluster.Now,
             StorySteps.Clip(result.Line),
             StorySteps.Clip(result.Effect))
         {
@@ -48,10 +50,10 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
 
         var info = action.Action.Info;
         var setsNoRatioAboveZero = action.Action is SetRatios && ratios is [];
-        var shortage = simulator.ResourcePressure.Shortage;
+        var shortage = Cluster.Shortage;
         var isOfShortage = action.Action is ShortageAction;
         var endsShortage = ShortageAction.IsEnd(action);
-        var cause = new StoryCause(simulator)
+        var cause = new StoryCause(Cluster)
         {
             Rules = rules,
             Ratios = ratios,
@@ -65,7 +67,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
                 && !action.Arguments.Given.Contains(AgentAction.ReturnAfter),
             MadeUnhealthy = FindMadeUnhealthy(),
             Shortage = isOfShortage ? shortage : null,
-            EndsAt = rules is [] && !isOfShortage ? simulator.Now + FindLength() : null,
+            EndsAt = rules is [] && !isOfShortage ? Cluster.Now + FindLength() : null,
             Scheduled = info.SchedulesOutage ? agents : [],
             IsRepair = Role == ActionRole.Repair || setsNoRatioAboveZero || endsShortage,
             NeedsTask = ratios.Any(ratio => !ratio.Key.IsOfResources)
@@ -76,14 +78,14 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
                 || action.Action.Info.Noun == SchedulerActions.Noun,
             HasReachedTask = HasFailedTasks(rules),
         };
-        return new(head, cause, simulator) { Note = result.StoryNote ?? ExplainStates(ratios) };
+        return new(head, cause, observers) { Note = result.StoryNote ?? ExplainStates(ratios) };
     }
 
     /// <summary>Says if a ratio draws a state whose capability a framework lacks.</summary>
     private string? ExplainStates(SettingValue[] ratios)
     {
-        var frameworks = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom);
-        var isFollowed = simulator.Ratios.FollowCapabilities;
+        var frameworks = Cluster.FrameworkTable.Known.Where(framework => !framework.IsPhantom);
+        var isFollowed = Cluster.Ratios.FollowCapabilities;
         return ratios.Select(ratio => ServiceDraws.StateOf(ratio.Key))
             .Select(state => StateCapabilities.Explain(frameworks, state, isFollowed))
             .FirstOrDefault(note => note is not null);
@@ -101,7 +103,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             return StoryKind.Heal;
         }
 
-        return Repairs.IsRepair(action, simulator) || Repairs.IsMeantAsRepair(action, simulator)
+        return Repairs.IsRepair(action, Cluster) || Repairs.IsMeantAsRepair(action, observers)
             ? StoryKind.Repair
             : StoryKind.Disturbance;
     }
@@ -130,7 +132,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             return [];
         }
 
-        var active = simulator.SettingOverrides.Active;
+        var active = Cluster.SettingOverrides.Active;
         var keys = action.Pairs
             .Select(pair => EmulationSettings.Find(pair.Key))
             .OfType<EmulationSetting>();
@@ -141,7 +143,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
     private ClusterTask[] FindMadeUnhealthy()
     {
         var touched = result.Touched.Select(target => target.Id);
-        var tasks = simulator.TaskChecks.MadeUnhealthy.IntersectBy(touched, task => task.Id.Value);
+        var tasks = Cluster.MadeUnhealthy.IntersectBy(touched, task => task.Id.Value);
         return [.. tasks.Take(StoryCause.TasksExaminedMax)];
     }
 
@@ -150,7 +152,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
         List<Agent> agents = [];
         foreach (var target in result.Touched.Where(touched => touched.Kind == TargetKind.Agent))
         {
-            if (simulator.AgentTable.TryFind(new(target.Id), out var agent))
+            if (Cluster.AgentTable.TryFind(new(target.Id), out var agent))
             {
                 agents.Add(agent);
             }
@@ -168,7 +170,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Simul
             return null;
         }
 
-        var busiest = simulator.AgentTable.All
+        var busiest = Cluster.AgentTable.All
             .Where(agent => agent.IsReachable)
             .MaxBy(agent => agent.Tasks.Count);
         if (busiest is null || busiest.Tasks.Count == 0)

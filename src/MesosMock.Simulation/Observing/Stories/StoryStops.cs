@@ -8,16 +8,16 @@ internal sealed class StoryStops
     // A test repeats the newest stops of a story that has more.
     private const int StepsMax = 8;
 
-    private readonly Simulator _simulator;
+    private readonly Observers _observers;
     private readonly List<ManualStop> _steps = [];
     private StoryAtStop? _atStop;
 
-    public StoryStops(ActionStory head, Simulator simulator)
+    public StoryStops(ActionStory head, Observers observers)
     {
-        _simulator = simulator;
+        _observers = observers;
 
-        var stops = simulator.Observers.ManualStops;
-        var isDown = head.Moment is not null && !simulator.Observers.Scheduler.HasSubscriber;
+        var stops = observers.ManualStops;
+        var isDown = head.Moment is not null && !observers.Scheduler.HasSubscriber;
         var isOfUser = stops.Reason == StopReason.User
             || (head.Moment is { WasAway: true } && stops.Reason != StopReason.Reconnect);
         if (isOfUser && stops.Last is { } earlier && (isDown || earlier.Return is not null))
@@ -42,7 +42,7 @@ internal sealed class StoryStops
     {
         var end = story.End;
         var problem = end.PresentProblem;
-        var lasted = problem?.Length / _simulator.Clock.Speed;
+        var lasted = problem?.Length / _observers.Cluster.Clock.Speed;
         var isCause = lasted >= StoryVerdict.UsualDelay && end.Problem is { EndsByItself: false };
         if (isCause)
         {
@@ -50,17 +50,17 @@ internal sealed class StoryStops
             stop = stop with { OpenProblem = problem with { From = from } };
         }
 
-        var isLate = lasted >= _simulator.Observers.TimeLimits.OfStories.Prompt;
+        var isLate = lasted >= _observers.TimeLimits.OfStories.Prompt;
         _atStop = new(stop, isCause ? end.Problem : null, end.Difference, story.HasFailed)
         {
             WasDebugged = isLate || end.Difference is not null
-                || (isCause && _simulator.Observers.DebuggerStops.IsStanding),
+                || (isCause && _observers.DebuggerStops.IsStanding),
         };
     }
 
     public void OnReturn(ManualStop stop, StoryDraft story)
     {
-        var reason = _simulator.Observers.ManualStops.Reason;
+        var reason = _observers.ManualStops.Reason;
         if (reason == StopReason.Reconnect)
         {
             _steps.RemoveAll(step => step.Sequence == stop.Sequence);
@@ -106,7 +106,7 @@ internal sealed class StoryStops
         if (!IsAbsence(judgement.Problem))
         {
             // A later absence has another reason.
-            if (_simulator.Observers.ManualStops.Last is { Return: not null })
+            if (_observers.ManualStops.Last is { Return: not null })
             {
                 _atStop = null;
             }

@@ -39,7 +39,7 @@ internal sealed class ToldOfStory
 
 /// <summary>The newest failures that frameworks were told of, by which a test is compared with the
 /// story that it repeats.</summary>
-internal sealed class ToldFailures(Simulator simulator)
+internal sealed class ToldFailures(Observers observers)
 {
     public const int CountMax = 2_000;
 
@@ -75,7 +75,7 @@ internal sealed class ToldFailures(Simulator simulator)
             return;
         }
 
-        var isService = simulator.Observers.IsService(task);
+        var isService = observers.IsService(task);
         var isWanted = task.IsKillAsked && state == TaskState.Killed;
         if (isWanted || (mayBeReturn && (overAt is null || !isService)))
         {
@@ -107,7 +107,7 @@ internal sealed class ToldFailures(Simulator simulator)
 
     private ClusterTask? FindTask(string? name, TaskId id, TaskState state)
     {
-        return simulator.FrameworkTable.Known
+        return observers.Cluster.FrameworkTable.Known
             .Where(framework => framework.Info.Name == name)
             .Select(framework => framework.Tasks.Find(id)
                 ?? framework.UnreachableTasks.Find(id)

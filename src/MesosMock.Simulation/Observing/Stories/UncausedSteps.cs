@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Stories;
 
 /// <summary>Adds the journal entries without a known cause to the stories that are being recorded.
 /// </summary>
-internal sealed class UncausedSteps(KeptStories kept, Simulator simulator)
+internal sealed class UncausedSteps(KeptStories kept, Observers observers)
 {
     private readonly List<StoryDraft> _followed = kept.Followed;
 
@@ -57,7 +57,7 @@ internal sealed class UncausedSteps(KeptStories kept, Simulator simulator)
     /// then answer the failures of other stories.</param>
     public void AddLaunch(ClusterTask task, bool isAmidFailures)
     {
-        var isService = simulator.Observers.IsService(task);
+        var isService = observers.IsService(task);
         foreach (var story in FindFollowers(task.Framework.Info.Name))
         {
             var failures = story.End.Failures;

@@ -8,7 +8,7 @@ namespace MesosMock.Simulation.Timelines;
 /// a scenario's, it may last for days and have 200,000 tasks. So only what is troubled has a lane,
 /// the oldest lanes are dropped, and no lane changes once a reader may have it.
 /// </summary>
-internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories)
+internal sealed class TimelineHistory(Observers observers, StoryRecorder stories)
 {
     public const int StreamsMax = 8;
     public const int AgentsMax = 100;
@@ -26,7 +26,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     private readonly LinkedDictionary<string, Lane> _agents = new();
     private readonly Queue<Moment> _hits = new();
     private readonly Queue<double> _lostLaunches = new();
-    private readonly WorkLanes _work = new(simulator);
+    private readonly WorkLanes _work = new(observers);
     private readonly Dictionary<string, double> _lastHitsBySource = [];
     private readonly List<StoryDraft> _openStories = [];
 
@@ -34,9 +34,11 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     private readonly ConditionalWeakTable<Problem, Problem> _shown = [];
     private double? _laneDroppedAt;
 
-    private double Now => SecondsOf(simulator.Now);
+    private double Now => SecondsOf(Cluster.Now);
 
-    private TimeSpan RealNow => simulator.Observers.RealTime.Now;
+    private TimeSpan RealNow => observers.RealTime.Now;
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>Cuts a name that a framework has chosen, so that a lane has a bound in bytes.
     /// </summary>
@@ -71,7 +73,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         EndTurn();
         _work.DropUntraced();
         Lane[] tasks = [.. _work.All];
-        var living = simulator.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
+        var living = Cluster.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
             .Sum(framework => framework.TaskCounts.Living);
         var livingWithLane =
             tasks.Count(lane => lane.Stretches[^1].Phase is Phase.Well or Phase.Changing);
@@ -92,7 +94,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
 
     public void OnSubscribed(FrameworkId id)
     {
-        if (simulator.FrameworkTable.Known.Find(id) is not { IsPhantom: false } framework)
+        if (Cluster.FrameworkTable.Known.Find(id) is not { IsPhantom: false } framework)
         {
             return;
         }
@@ -208,7 +210,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
         }
     }
 
-    private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
+    private double SecondsOf(Instant time) => Math.Max(0, (time - Cluster.Started).TotalSeconds);
 
     private void ShowProblems()
     {
@@ -241,7 +243,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
     /// <returns>Null while the framework can get its events.</returns>
     private string? FindOutage(WatchedStream stream)
     {
-        var watch = simulator.Observers.Scheduler;
+        var watch = observers.Scheduler;
         var process = watch.Name == stream.Framework.Info.Name ? watch.View : null;
         return process?.State switch
         {
@@ -286,7 +288,7 @@ internal sealed class TimelineHistory(Simulator simulator, StoryRecorder stories
 
     private List<ClusterTask> FindTasks(Problem problem)
     {
-        var frameworks = simulator.FrameworkTable.Known
+        var frameworks = Cluster.FrameworkTable.Known
             .Where(framework => framework.Info.Name == problem.Framework);
         var ids = problem.Tasks.Take(WorkLanes.TasksPerWorkMax).Select(id => new TaskId(id));
 

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation.Timelines;
 /// <summary>The lanes of a running cluster's troubled work. A task gets a lane when it fails, is
 /// lost or killed, or replaces a task that has one; its past is then taken from its statuses.
 /// </summary>
-internal sealed class WorkLanes(Simulator simulator)
+internal sealed class WorkLanes(Observers observers)
 {
     /// <summary>The most lanes of services, and of jobs. Each kind has its own, so that many failed
     /// jobs cannot displace a missing service.</summary>
@@ -39,12 +39,12 @@ internal sealed class WorkLanes(Simulator simulator)
         get
         {
             // A row without a replacement also names the rows that may lack one in its place.
-            var open = simulator.FrameworkTable.Known.SelectMany(known => known.Succession.Open);
+            var open = Cluster.FrameworkTable.Known.SelectMany(known => known.Succession.Open);
             var doubted = open.Where(task => task.IsReplaced).Select(FindWork).OfType<Work>()
                 .Where(work => !work.IsOpen)
                 .ToLookup(work => work.Framework, work => $" or {work.Name}");
             var works = _services.Works.Concat(_jobs.Works).ToList();
-            var namesOwners = Owners.AreSeveral(simulator.FrameworkTable.Names)
+            var namesOwners = Owners.AreSeveral(Cluster.FrameworkTable.Names)
                 || Owners.AreSeveral(works.Select(work => work.Owner));
             return works.SelectMany(
                 work => doubted.Contains(work.Framework) && work.IsOpen
@@ -54,7 +54,9 @@ internal sealed class WorkLanes(Simulator simulator)
         }
     }
 
-    private double Now => SecondsOf(simulator.Now);
+    private double Now => SecondsOf(Cluster.Now);
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <param name="task">A task whose state or place has changed.</param>
     /// <param name="followsFailure">Whether a story is open. A further service is then of interest,
@@ -133,8 +135,8 @@ internal sealed class WorkLanes(Simulator simulator)
     {
         TaskState.Running => followsFailure && task.OverAt is null
             && task.Statuses is not [.., { State: TaskState.Running }]
-            && simulator.Observers.IsService(task),
-        TaskState.Finished => simulator.Observers.IsService(task),
+            && observers.IsService(task),
+        TaskState.Finished => observers.IsService(task),
         _ => task.State == TaskState.Unreachable || task.State.IsTerminal(),
     };
 
@@ -142,7 +144,7 @@ internal sealed class WorkLanes(Simulator simulator)
     /// A row that lacks the failure would be untrue.</summary>
     private bool LacksItsPast(ClusterTask task)
     {
-        if (task.OverAt < simulator.Now)
+        if (task.OverAt < Cluster.Now)
         {
             return task.IsReplaced || task.IsKillAsked || task.DownSince is not null;
         }
@@ -150,7 +152,7 @@ internal sealed class WorkLanes(Simulator simulator)
         return task is { State: TaskState.Running, Replaces: not null };
     }
 
-    private double SecondsOf(Instant time) => Math.Max(0, (time - simulator.Started).TotalSeconds);
+    private double SecondsOf(Instant time) => Math.Max(0, (time - Cluster.Started).TotalSeconds);
 
     private Work? FindWork(ClusterTask task) => _byReplica.GetValueOrDefault(KeyOf(task));
 
@@ -163,7 +165,7 @@ internal sealed class WorkLanes(Simulator simulator)
 
     private Work? TryAddWork(ClusterTask task)
     {
-        var second = simulator.Now.Ticks / TimeSpan.TicksPerSecond;
+        var second = Cluster.Now.Ticks / TimeSpan.TicksPerSecond;
         _newInSecond = second == _second ? _newInSecond + 1 : 1;
         _second = second;
         if (_newInSecond > NewWorkPerSecondMax)
@@ -172,7 +174,7 @@ internal sealed class WorkLanes(Simulator simulator)
             return null;
         }
 
-        var isService = simulator.Observers.IsService(task);
+        var isService = observers.IsService(task);
         var owner = TimelineHistory.Clip(task.Framework.Info.Name);
         var work = new Work(ChooseName(task, owner), task.Framework.Id, owner, isService);
         PoolOf(work).Works.Add(work, work);
@@ -226,7 +228,7 @@ internal sealed class WorkLanes(Simulator simulator)
         }
 
         // Only its end shows that a real task was a job.
-        if (state == TaskState.Finished && !simulator.Observers.IsService(task))
+        if (state == TaskState.Finished && !observers.IsService(task))
         {
             changed = changed with { IsService = false };
         }
@@ -253,7 +255,7 @@ internal sealed class WorkLanes(Simulator simulator)
             IsService = work.IsService,
             LaunchedAt = launchedAt,
         };
-        if (task.OverAt < simulator.Now)
+        if (task.OverAt < Cluster.Now)
         {
             // Its earlier loss was not recorded, so it must not seem to have run all the time.
             return lane;

@@ -8,7 +8,7 @@ internal sealed class HealthCondition
 {
     private readonly string _text;
     private readonly WaitExpression _expression;
-    private readonly Simulator _simulator;
+    private readonly IClusterFacts _cluster;
 
     // The live tasks that were launched after the failure, with their last reported states.
     private readonly Dictionary<string, TaskState?> _newTasks = [];
@@ -17,13 +17,13 @@ internal sealed class HealthCondition
     private (long Launches, IReadOnlyList<string> Clauses)? _unmatched;
 
     /// <param name="text">A valid expression.</param>
-    /// <param name="simulator">The cluster.</param>
-    private HealthCondition(string text, Simulator simulator)
+    /// <param name="cluster">The cluster.</param>
+    private HealthCondition(string text, IClusterFacts cluster)
     {
         var isValid = WaitExpression.TryParse(text, out var expression, out _);
         Invariant.Holds(isValid);
         _expression = expression!; // valid, so parsed
-        _simulator = simulator;
+        _cluster = cluster;
         _text = text;
     }
 
@@ -31,40 +31,27 @@ internal sealed class HealthCondition
     /// first one, unless a judge names another.</summary>
     public Framework? Subject
     {
-        get => field ??= _simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer);
+        get => field ??= _cluster.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer);
         set;
     }
 
     /// <summary>How often the counts of events and calls have begun anew.</summary>
     public long Restarts { get; private set; }
 
-    private WaitFacts Facts => new(Count, _simulator) { Subject = Subject?.Id };
+    private WaitFacts Facts => new(Count, _cluster) { Subject = Subject?.Id };
 
     /// <summary>The condition that is stated now; null for none. An unchanged one keeps its counts.
     /// </summary>
-    public static HealthCondition? Of(Simulator simulator, HealthCondition? earlier)
+    public static HealthCondition? Of(IClusterFacts cluster, HealthCondition? earlier)
     {
-        if (simulator.Options.Design.Healthy is not { } text)
+        if (cluster.Options.Design.Healthy is not { } text)
         {
             return null;
         }
 
         return text == earlier?._text
             ? earlier
-            : new(text, simulator) { Restarts = earlier?.Restarts ?? 0 };
-    }
-
-    /// <returns>Why a text is not a valid health condition; null if it is valid.</returns>
-    public static string? FindProblem(string text)
-    {
-        if (!WaitExpression.TryParse(text, isOfScenario: true, out var expression, out var error))
-        {
-            return error;
-        }
-
-        string[] forbidden = [SteadyCondition.Word, ProcessCondition.Word];
-        var word = Array.Find(forbidden, expression!.Words.Contains); // valid, so parsed
-        return word is null ? null : $"{word} cannot be part of the condition";
+            : new(text, cluster) { Restarts = earlier?.Restarts ?? 0 };
     }
 
     public void OnLaunch(ClusterTask task) => _newTasks[task.Id.Value] = null;
@@ -111,7 +98,7 @@ internal sealed class HealthCondition
         if (mayHaveMatched)
         {
             _unmatched =
-                (framework.Launches, _expression.FindUnmatched(_simulator, isNever: false));
+                (framework.Launches, _expression.FindUnmatched(_cluster, isNever: false));
         }
 
         return _unmatched?.Clauses ?? [];
@@ -120,7 +107,7 @@ internal sealed class HealthCondition
     private int Count(Selector selector)
     {
         var facts = Facts;
-        return _simulator.Targets.Find(selector.Kind, selector).Count(target => target switch
+        return _cluster.Targets.Find(selector.Kind, selector).Count(target => target switch
         {
             ClusterTask task => facts.Includes(task.Framework, selector),
             Offer offer => facts.Includes(offer.Framework, selector),

@@ -4,8 +4,6 @@ namespace MesosMock.Simulation.Waits;
 /// awaited framework.</summary>
 internal sealed class SteadyCondition : StateCondition
 {
-    public const string Word = "steady";
-
     // Delays the report of a failed wait, so that the story and the linter can first record the
     // consequences of the failure.
     private static readonly TimeSpan ReportDelay = TimeSpan.FromSeconds(2);
@@ -18,6 +16,10 @@ internal sealed class SteadyCondition : StateCondition
     private Poll? _decidedAt;
     private TimeSpan? _overAt;
 
+    /// <summary>The observers that give the verdict; null until the wait is evaluated on a cluster.
+    /// </summary>
+    public Observers? Observers { get; set; }
+
     public SteadyQuestion Question { get; set; } = new();
 
     /// <summary>The judgement of the last evaluation. Not set in a scenario.</summary>
@@ -26,7 +28,7 @@ internal sealed class SteadyCondition : StateCondition
     /// <inheritdoc cref="Decision.LintError"/>
     public LintError? LintError => _decision.LintError;
 
-    public override Doubt? Doubt => Judgement.Doubt ?? _decision.Excuse;
+    public Doubt? Doubt => Judgement.Doubt ?? _decision.Excuse;
 
     /// <summary>Whether the final verdict is that the framework has not recovered. Not set in a
     /// scenario.</summary>
@@ -41,14 +43,14 @@ internal sealed class SteadyCondition : StateCondition
             return truth;
         }
 
-        if (facts.Simulator is not { } simulator)
+        if (Observers is not { } observers)
         {
             WhyNot = "steady is not known without a cluster";
             return Truth.Unknown;
         }
 
-        Decide(simulator);
-        TrackFailure(simulator);
+        Decide(observers);
+        TrackFailure(observers);
         if (Judgement.Problem is { Kind: ProblemKind.WatchTooShort } early)
         {
             WhyNot = early.Text;
@@ -59,10 +61,9 @@ internal sealed class SteadyCondition : StateCondition
         return ToTruth(Judgement.IsSuccess);
     }
 
-    private void Decide(Simulator simulator)
+    private void Decide(Observers observers)
     {
-        var observers = simulator.Observers;
-        _asked ??= Question.Start(simulator);
+        _asked ??= Question.Start(observers);
         observers.PollForWait();
 
         // A verdict changes only with its history, and a wait is evaluated after every turn. A
@@ -80,7 +81,7 @@ internal sealed class SteadyCondition : StateCondition
         _decision = observers.Awaited.Decide(_asked);
         if (_decision.IsFinal && !isPartOfWait)
         {
-            observers.Awaited.JudgedUpTo = simulator.Journal.Last;
+            observers.Awaited.JudgedUpTo = observers.Cluster.Journal.Last;
             if (Judgement.Difference is not null)
             {
                 observers.Awaited.Judge?.Jobs.EndQueue();
@@ -88,19 +89,19 @@ internal sealed class SteadyCondition : StateCondition
         }
     }
 
-    private void TrackFailure(Simulator simulator)
+    private void TrackFailure(Observers observers)
     {
-        var now = simulator.Observers.RealTime.Now;
+        var now = observers.RealTime.Now;
         var isOver = _decision.IsFinal && !Judgement.IsSuccess;
         if (Judgement.Problem is { Kind: ProblemKind.NewId } && isOver && !HasFailed)
         {
             // Runs the linter soon: it can report the tasks left under the framework's old id as
             // soon as one of their agents is back.
-            simulator.Observers.Linter?.IsTickUrgent = true;
+            observers.Linter?.IsTickUrgent = true;
         }
 
         var hasFinding = LintError is not null
-            || simulator.Observers.Awaited.History.Last?.LintError?.Entry > _asked?.LintAfter;
+            || observers.Awaited.History.Last?.LintError?.Entry > _asked?.LintAfter;
         _overAt = isOver ? _overAt ?? now : null;
         var explainsItself = hasFinding || Judgement.IsAsked;
         HasFailed = now - _overAt >= (explainsItself ? ShortReportDelay : ReportDelay);
@@ -155,13 +156,12 @@ internal sealed record SteadyQuestion
         _ => VerdictPolicy.WholeFailure,
     };
 
-    public RecoveryQuestion Start(Simulator simulator)
+    public RecoveryQuestion Start(Observers observers)
     {
-        var observers = simulator.Observers;
-        var design = simulator.Options.Design;
+        var design = observers.Cluster.Options.Design;
         var isKnownHealthy = PrecedesAction && !design.NeedsLearning();
         var mayAwaitNext = !observers.Failures.IsFollowing || observers.Awaited.IsGone;
-        var question = new RecoveryQuestion(observers.RealTime.Now, FindLimits(simulator), Policy)
+        var question = new RecoveryQuestion(observers.RealTime.Now, FindLimits(observers), Policy)
         {
             LintAfter = LintAfter,
             Patience = Timeout is null ? OwnTimeout * 3 / 4 : null,
@@ -202,9 +202,9 @@ internal sealed record SteadyQuestion
         return Durations.Min(Durations.Max(half, allButPrompt), RecoveryQuestion.HorizonMax);
     }
 
-    private Limits FindLimits(Simulator simulator)
+    private Limits FindLimits(Observers observers)
     {
-        var design = simulator.Options.Design;
+        var design = observers.Cluster.Options.Design;
         var limits = Limits.Of(design with { Timeout = Timeout ?? design.Timeout });
         if (Timeout is null)
         {
@@ -212,7 +212,7 @@ internal sealed record SteadyQuestion
         }
 
         // A framework's start, and the time to learn its baseline, are no slow recovery.
-        var isAfterFailure = simulator.Observers.Failures.IsFollowing && !PrecedesAction;
+        var isAfterFailure = observers.Failures.IsFollowing && !PrecedesAction;
         var mayLearn = Action is null && design.NeedsLearning();
         var learning = mayLearn ? Steadiness.LearningTime : TimeSpan.Zero;
         var timeout = limits.Timeout + learning;

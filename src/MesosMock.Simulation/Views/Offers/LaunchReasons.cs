@@ -2,7 +2,7 @@ namespace MesosMock.Simulation.Views;
 
 /// <summary>Says in a few lines why frameworks launch nothing: the master refuses their tasks,
 /// they decline their offers, or they get none.</summary>
-internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
+internal sealed class LaunchReasons(OfferReasons reasons, Observers observers)
 {
     private const int FrameworksMax = 3;
     private const int ReasonsMax = 4;
@@ -20,13 +20,15 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     /// <summary>The connected frameworks; the oldest comes first, which is the framework under
     /// test.</summary>
     private IEnumerable<Framework> Connected =>
-        simulator.FrameworkTable.Known.Where(framework => framework.CanAnswer);
+        Cluster.FrameworkTable.Known.Where(framework => framework.CanAnswer);
+
+    private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>The lines that say why frameworks launch nothing, for the web page and for a wait
     /// that has timed out.</summary>
-    public static IReadOnlyList<OfferNote> Summarize(Simulator simulator)
+    public static IReadOnlyList<OfferNote> Summarize(Observers observers)
     {
-        var launches = new LaunchReasons(new OfferReasons(simulator), simulator);
+        var launches = new LaunchReasons(observers.ExplainOffers(), observers);
         return [.. launches.Connected.Take(FrameworksMax).SelectMany(launches.Explain)];
     }
 
@@ -75,8 +77,8 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
 
     private bool IsLate(Framework framework)
     {
-        var age = simulator.Now - framework.RegisteredAt;
-        var hasHadTime = simulator.Clock.IsPaused || age >= FirstAnswerTime * simulator.Clock.Speed;
+        var age = Cluster.Now - framework.RegisteredAt;
+        var hasHadTime = Cluster.Clock.IsPaused || age >= FirstAnswerTime * Cluster.Clock.Speed;
         return hasHadTime && !HasLaunched(framework);
     }
 
@@ -89,7 +91,7 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
             return new($"{name}: the master refused {cause}. {mistake.Remedy}");
         }
 
-        return framework.RefusedLaunch is { } launch && launch.IsCurrent(simulator)
+        return framework.RefusedLaunch is { } launch && launch.IsCurrent(Cluster)
             ? new($"{name}: the master {OfferWords.Describe(launch)}")
             : null;
     }
@@ -98,7 +100,7 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     /// if the framework has declined others since.</summary>
     private FrameworkRefusal? FindMistake(Framework framework)
     {
-        var refusals = simulator.Observers.FindRefusals(framework);
+        var refusals = observers.FindRefusals(framework);
         var earlier = HasLaunched(framework) ? null : refusals?.Latest;
         return refusals?.Current ?? earlier?.FirstOrDefault(one => one.MayAnswerOffers);
     }
@@ -107,10 +109,10 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     /// </summary>
     private OfferNote[] FindEarlyEnd()
     {
-        var table = simulator.FrameworkTable;
+        var table = Cluster.FrameworkTable;
         var newest = table.Completed.Concat(table.Known).Where(one => !one.IsPhantom)
             .MaxBy(one => one.RegisteredAt);
-        if (newest is null || simulator.Observers.Linter?.Find(newest.Id) is not
+        if (newest is null || observers.Linter?.Find(newest.Id) is not
             { LastStream.IsEndedByClient: true, Refusals.HasNeverCalled: true } watched)
         {
             return [];
@@ -140,7 +142,7 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
             var name = OfferWords.NameOf(framework);
             notes.Add(new($"{name} has launched nothing; {DescribeAnswers(framework)}"));
             notes.AddRange(FindInterference(framework).Take(ReasonsMax));
-            if (simulator.Observers.Silences.IsSilentFromStart(framework))
+            if (observers.Silences.IsSilentFromStart(framework))
             {
                 notes.Insert(0, new($"{name} has made no call yet", StreamAdvice));
             }
@@ -156,7 +158,7 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
     /// answer from reaching the master.</summary>
     private IEnumerable<OfferNote> FindInterference(Framework framework)
     {
-        if (simulator.Clock.IsPaused)
+        if (Cluster.Clock.IsPaused)
         {
             yield return new("the cluster's time is paused", "\"time resume\" ends that");
         }
@@ -166,14 +168,14 @@ internal sealed class LaunchReasons(OfferReasons reasons, Simulator simulator)
             yield break;
         }
 
-        if (framework.Metrics.OffersRescinded > 0 && simulator.Options.OfferTimeout is { } timeout)
+        if (framework.Metrics.OffersRescinded > 0 && Cluster.Options.OfferTimeout is { } timeout)
         {
             yield return new(
                 $"offers expire after {SpanText.Exact(timeout)}",
                 "answer sooner, or raise [master] offer_timeout");
         }
 
-        foreach (var rule in simulator.Faults.Rules)
+        foreach (var rule in Cluster.Faults.Rules)
         {
             if (!rule.IsOver && rule.LastHitOf(framework) is not null)
             {

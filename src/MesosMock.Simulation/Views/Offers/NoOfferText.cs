@@ -17,7 +17,11 @@ internal sealed record NoOfferWords(string Brief, string Text, string Advice = "
 }
 
 /// <summary>Puts the allocator's decision for one role and one agent into words.</summary>
-internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator simulator)
+internal sealed class NoOfferText(
+    RoleSubscription role,
+    Agent agent,
+    Simulator simulator,
+    Func<Framework, IEnumerable<FrameworkRefusal>> findRefusals)
 {
     private const int ListedMax = 3;
 
@@ -299,7 +303,7 @@ internal sealed class NoOfferText(RoleSubscription role, Agent agent, Simulator 
     private NoOfferWords OfUnanswered()
     {
         var offer = agent.Offers.First(offer => offer.Subscription == role);
-        var refusals = simulator.Observers.FindRefusals(role.Framework)?.Latest ?? [];
+        var refusals = findRefusals(role.Framework);
         if (refusals.Any(one => one.MayAnswerOffers && one.At >= offer.MadeAt))
         {
             return new(

@@ -15,7 +15,11 @@ internal sealed record OfferReason(
 /// Asks the allocator why it makes no offer, and changes nothing. An instance is valid until the
 /// cluster changes.
 /// </summary>
-internal sealed class OfferReasons(Simulator simulator)
+/// <param name="simulator">The cluster.</param>
+/// <param name="findRefusals">The last refused calls of a framework, which only the linter knows.
+/// </param>
+internal sealed class OfferReasons(
+    Simulator simulator, Func<Framework, IEnumerable<FrameworkRefusal>> findRefusals)
 {
     /// <summary>The most role and agent pairs that are examined on request.</summary>
     public const int PairsMax = 50_000;
@@ -62,7 +66,7 @@ internal sealed class OfferReasons(Simulator simulator)
     }
 
     public NoOfferWords WordsOf(RoleSubscription role, Agent agent) =>
-        new NoOfferText(role, agent, simulator).Of(Decide(role, agent));
+        new NoOfferText(role, agent, simulator, findRefusals).Of(Decide(role, agent));
 
     /// <summary>The reasons why a framework gets no offers, starting with the agents that come
     /// closest to being offered.</summary>

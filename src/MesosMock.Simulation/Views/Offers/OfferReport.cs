@@ -27,13 +27,13 @@ internal sealed record OfferReport
     /// <param name="described">The id of the agent or framework to describe; null for none.</param>
     public static OfferReport Of(Simulator simulator, string? described)
     {
-        var reasons = new OfferReasons(simulator);
+        var reasons = simulator.Observers.ExplainOffers();
         var agents = reasons.Agents.Take(CardsMax + 1).ToArray();
         return new()
         {
             Ended = simulator.Offers.History.TakeViews(),
             Agents = agents.Length > CardsMax ? [] : [.. agents.Select(reasons.Abbreviate)],
-            Warnings = [.. new LaunchReasons(reasons, simulator).FindWarnings()],
+            Warnings = [.. new LaunchReasons(reasons, simulator.Observers).FindWarnings()],
             Description = described is null ? null : reasons.Describe(described),
         };
     }

@@ -16,7 +16,7 @@ internal sealed class CtlFailures
     {
         get
         {
-            var expression = _isJudged ? WaitExpression.AlwaysTrue : SteadyCondition.Word;
+            var expression = _isJudged ? WaitExpression.AlwaysTrue : WaitParser.SteadyWord;
             return _isTest && Place is not null
                 ? CtlRequest.FromWords([CtlQuery.Wait, expression]).FailingOnMiss()
                 : null;

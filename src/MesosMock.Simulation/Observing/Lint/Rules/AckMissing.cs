@@ -21,7 +21,7 @@ internal sealed class AckMissing : AcknowledgementRule
 
     public override void OnEvent(in SeenEvent seen)
     {
-        if (Simulator.Options.RequireAcknowledgement
+        if (Cluster.Options.RequireAcknowledgement
             && seen.GenuineStatus is { Uuid: { } uuid, AgentId: not null } status)
         {
             var state = EnumNames<TaskState>.Name(status.State);

@@ -37,7 +37,7 @@ internal sealed class CallDeaf : FrameworkRule
         }
 
         var hasTriedToSubscribe = Framework.Caller.LastAttemptAt >= _refused.First;
-        if (hasTriedToSubscribe || !Simulator.Observers.TimeLimits.WereOnFor(Now - _refused.First))
+        if (hasTriedToSubscribe || !Observers.TimeLimits.WereOnFor(Now - _refused.First))
         {
             _refused = default;
         }

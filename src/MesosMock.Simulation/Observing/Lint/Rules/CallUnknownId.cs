@@ -52,6 +52,6 @@ internal sealed class CallUnknownId : FrameworkRule
         return Framework.LastStream.EndedAt is { } endedAt
             && Now - endedAt > Grace
             && Now - Framework.Caller.LastAttemptAt > Grace
-            && Simulator.Observers.TimeLimits.WereOnFor(Grace);
+            && Observers.TimeLimits.WereOnFor(Grace);
     }
 }

@@ -49,7 +49,7 @@ internal sealed class HbHasty : FrameworkRule
             Report(
                 NoSubject,
                 $"{Name} closes its stream after {Text(silence)} of silence; heartbeats come "
-                    + $"every {Text(Simulator.Options.HeartbeatInterval)}",
+                    + $"every {Text(Cluster.Options.HeartbeatInterval)}",
                 earlierClose.Entry,
                 previous.EndEntry);
         }
@@ -71,7 +71,7 @@ internal sealed class HbHasty : FrameworkRule
     {
         // Compute the time of the last heartbeat, since the HTTP server sends heartbeats by itself,
         // at a fixed interval from SUBSCRIBED on.
-        var interval = Simulator.Options.HeartbeatInterval;
+        var interval = Cluster.Options.HeartbeatInterval;
         var sinceBeat = (at - stream.SubscribedAt).Ticks % interval.Ticks;
         var sinceEvent = (at - stream.LastEventAt).Ticks;
         return TimeSpan.FromTicks(Math.Min(sinceBeat, sinceEvent));

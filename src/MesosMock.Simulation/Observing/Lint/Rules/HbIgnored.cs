@@ -22,7 +22,7 @@ internal sealed class HbIgnored : FrameworkRule
         DependsOnTime = true,
     };
 
-    private TimeSpan Limit => (MissedHeartbeatsMax * Simulator.Options.HeartbeatInterval) + Grace;
+    private TimeSpan Limit => (MissedHeartbeatsMax * Cluster.Options.HeartbeatInterval) + Grace;
 
     public override Owed? FindOwed(SeenStream stream)
     {

@@ -101,7 +101,7 @@ internal sealed class KillReconnected : FrameworkRule
 
     /// <summary>Counts the framework's running tasks, allowing for a new master that does not know
     /// those of agents yet to re-register.</summary>
-    private int CountRunning() => Simulator.Masters.IsAwaitingAgents
+    private int CountRunning() => Cluster.Masters.IsAwaitingAgents
         ? Framework.Tasks.All.Count(task => task.State == TaskState.Running)
         : Framework.Record.TaskCounts.Tracked(TaskState.Running);
 

@@ -57,7 +57,7 @@ internal sealed class LaunchNoPause : FrameworkRule
 
         // Scale by the simulation speed, at which a long-lived task would look short-lived in real
         // time.
-        var lifetime = (Now - launched) * Math.Max(1, Simulator.Clock.Speed);
+        var lifetime = (Now - launched) * Math.Max(1, Cluster.Clock.Speed);
         if (lifetime > LifetimeMax)
         {
             return;

@@ -72,7 +72,7 @@ internal sealed class LaunchUnconfirmed : FrameworkRule
     public override void OnTick(SeenStream stream)
     {
         // No status update can be expected while simulated time is paused or slowed.
-        if (Simulator.Clock.IsPaused || Simulator.Clock.Speed < 1)
+        if (Cluster.Clock.IsPaused || Cluster.Clock.Speed < 1)
         {
             _fullSpeedSince = Now;
         }

@@ -36,7 +36,7 @@ internal sealed class ReconStorm() : RepeatRule(CallsMin)
         {
             // An implicit RECONCILE counts as unanswered while a new master waits for agents, since
             // it reports nothing about their tasks.
-            CountCall(AllTasks, answerArrives && !Simulator.Masters.IsAwaitingAgents, seen.Entry);
+            CountCall(AllTasks, answerArrives && !Cluster.Masters.IsAwaitingAgents, seen.Entry);
         }
 
         foreach (var task in reconcile.Tasks)

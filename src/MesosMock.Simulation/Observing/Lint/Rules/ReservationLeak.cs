@@ -142,7 +142,7 @@ internal sealed class ReservationLeak : FrameworkRule
     private ClusterTask[] FindLaunchedTasks(in SeenCall seen) => seen.Launches
         .Select(info => Framework.Record.Tasks.Find(info.TaskId))
         .OfType<ClusterTask>()
-        .Where(task => task.LaunchedAt == Simulator.Now)
+        .Where(task => task.LaunchedAt == Cluster.Now)
         .ToArray();
 
     private void OnOffer(WireOffer offer, List<Reservation> made, long entry)

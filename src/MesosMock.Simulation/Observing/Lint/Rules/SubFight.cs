@@ -26,10 +26,10 @@ internal sealed class SubFight : FrameworkRule
     public override void OnEnded(SeenStream stream)
     {
         var isFirst = _returns.Count == 0 || Now - _returns.First > Repeats.Minute;
-        var hasRival = Simulator.Faults.Rules.Any(rule => rule.Fault is FrameworkDuel);
+        var hasRival = Cluster.Faults.Rules.Any(rule => rule.Fault is FrameworkDuel);
         if (isFirst && hasRival && stream.Error == SubscriptionRules.FailedOver)
         {
-            Simulator.Observers.Takeover.Begin(Name);
+            Observers.Takeover.Begin(Name);
             _isProven = false;
         }
     }
@@ -77,7 +77,7 @@ internal sealed class SubFight : FrameworkRule
     /// supervisor takes the id back. Only a process that stays can fight.</summary>
     private void ReportAgainstFault(Claim claim)
     {
-        if (Simulator.Observers.Takeover.HasKeptProcesses(Name) is not { } hasKeptProcesses)
+        if (Observers.Takeover.HasKeptProcesses(Name) is not { } hasKeptProcesses)
         {
             var message = $"{Name} took its id back again and again; that is a fight, unless "
                 + "another process subscribed each time";

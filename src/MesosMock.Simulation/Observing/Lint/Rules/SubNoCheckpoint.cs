@@ -27,7 +27,7 @@ internal sealed class SubNoCheckpoint : FrameworkRule
         }
 
         if (status is { State: TaskState.Lost, Reason: TaskStatusReason.AgentDisconnected }
-            && Simulator.AgentTable.TryFind(status.AgentId, out var agent)
+            && Cluster.AgentTable.TryFind(status.AgentId, out var agent)
             && !agent.IsConnected)
         {
             _lost[agent] = (_lost.GetValueOrDefault(agent).Tasks + 1, seen.Entry);

@@ -62,7 +62,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
 
         var agentId =
             accept.OfferIds.IsEmpty ? null : Framework.Offers.Find(accept.OfferIds[0])?.Agent;
-        var host = Simulator.AgentTable.TryFind(agentId, out var agent) ? agent.Host : null;
+        var host = Cluster.AgentTable.TryFind(agentId, out var agent) ? agent.Host : null;
         foreach (var operation in accept.Operations)
         {
             if (host is not null)
@@ -129,7 +129,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     /// </summary>
     private void PlaceInherited()
     {
-        var inherited = Simulator.Inheritance.OnVolumes;
+        var inherited = Cluster.InheritedOnVolumes;
         for (; _inheritedSeen < inherited.Count; _inheritedSeen++)
         {
             var task = inherited[_inheritedSeen];
@@ -288,7 +288,7 @@ internal sealed class VolumeAbandoned : FrameworkRule
     private ClusterTask? FindJustLaunched(TaskId id)
     {
         var task = Framework.Record.Tasks.Find(id);
-        return task is not null && task.LaunchedAt == Simulator.Now ? task : null;
+        return task is not null && task.LaunchedAt == Cluster.Now ? task : null;
     }
 
     private void OnMove(Placement previous, Placement placement, SeenTask predecessor)

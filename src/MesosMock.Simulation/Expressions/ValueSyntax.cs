@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>Refuses a value of a condition that is plainly syntax. It would be read as a name that
 /// nothing has, and a <c>never</c> with it could not fail. A value in quotes is always a name.

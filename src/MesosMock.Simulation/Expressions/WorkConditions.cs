@@ -1,17 +1,20 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>What an expression is evaluated on, besides the journal.</summary>
 /// <param name="Count">Counts the targets of a selector.</param>
-/// <param name="Simulator">The cluster; null if only counts are known.</param>
+/// <param name="Cluster">The cluster; null if only counts are known.</param>
 /// <param name="Scenario">The scenario that asks; null for any other wait.</param>
 internal readonly record struct WaitFacts(
-    Func<Selector, int> Count, Simulator? Simulator = null, IScenarioFacts? Scenario = null)
+    Func<Selector, int> Count, IClusterFacts? Cluster = null, IScenarioFacts? Scenario = null)
 {
     /// <summary>The framework that the expression is about unless it names one; null for
     /// all.</summary>
     public FrameworkId? Subject { get; init; }
+
+    public static WaitFacts Of(IClusterFacts cluster, IScenarioFacts? scenario = null) =>
+        new(cluster.Targets.Count, cluster, scenario);
 
     /// <summary>Whether the targets of a framework count for a selector.</summary>
     public bool Includes(Framework framework, Selector selector) =>
@@ -63,7 +66,7 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
 
     public override Truth Evaluate(in WaitFacts facts)
     {
-        if (facts.Simulator is not { } simulator)
+        if (facts.Cluster is not { } cluster)
         {
             WhyNot = $"{word}({selector}) is not known without a cluster";
             return Truth.Unknown;
@@ -71,7 +74,7 @@ internal sealed class WorkCondition(string word, Selector selector, Comparison c
 
         var scope = facts;
         var census = new WorkCensus(
-            simulator,
+            cluster,
             task => selector.Matches(task) && scope.Includes(task.Framework, selector),
             facts.Scenario?.KnownWork);
         var names = word == Copies ? census.FindCopies() : census.FindMissing();

@@ -1,12 +1,7 @@
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 internal abstract class WaitNode(params WaitNode[] parts)
 {
-    /// <summary>Why the framework was not to blame for the unmet wait condition at its last
-    /// evaluation; null for no such reason.</summary>
-    public virtual Doubt? Doubt =>
-        parts.Select(part => part.Doubt).FirstOrDefault(doubt => doubt is not null);
-
     /// <summary>Whether the expression waits for the framework's process to exit.</summary>
     public virtual bool AwaitsExit => parts.Any(part => part.AwaitsExit);
 

@@ -1,4 +1,4 @@
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>
 /// Counts events, calls, refusals, findings or the firings of a fault:

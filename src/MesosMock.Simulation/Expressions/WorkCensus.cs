@@ -1,6 +1,6 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Judging;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>
 /// Groups tasks by the piece of work that they do, so that a replacement matches its predecessor.
@@ -14,21 +14,22 @@ internal sealed class WorkCensus
     // A new task is compared with so many of the oldest losses, which keeps the cost linear.
     private const int CandidatesMax = 16;
 
-    private readonly Simulator _simulator;
+    private readonly IClusterFacts _cluster;
     private readonly Dictionary<WorkKey, bool> _isPieceByKey = [];
     private readonly List<Piece> _pieces = [];
     private readonly List<ClusterTask> _nameless = [];
     private readonly KnownWork? _baseline;
 
-    /// <param name="simulator">The cluster.</param>
+    /// <param name="cluster">The cluster.</param>
     /// <param name="isMeant">Selects the tasks.</param>
     /// <param name="known">The work that was learned at a time without faults; null for
     /// none.</param>
-    public WorkCensus(Simulator simulator, Func<ClusterTask, bool> isMeant, KnownWork? known = null)
+    public WorkCensus(
+        IClusterFacts cluster, Func<ClusterTask, bool> isMeant, KnownWork? known = null)
     {
-        _simulator = simulator;
+        _cluster = cluster;
         _baseline = known;
-        var byName = TasksOf(simulator).Where(isMeant).OrderBy(task => task.LaunchedAt)
+        var byName = TasksOf(cluster).Where(isMeant).OrderBy(task => task.LaunchedAt)
             .GroupBy(WorkKey.ByName);
         foreach (var sameName in byName)
         {
@@ -138,16 +139,16 @@ internal sealed class WorkCensus
     /// one. A real task may be a job, too. But <c>mail</c> does not replace the service <c>web</c>.
     /// </summary>
     private bool MayReplace(ClusterTask task, ClusterTask lost) =>
-        _simulator.Options.RunsTasks
-        || !lost.KeepsRunning(_simulator)
+        _cluster.Options.RunsTasks
+        || !lost.KeepsRunning(_cluster)
         || WorkLikeness.MayBeSame(lost, task);
 
-    private static IEnumerable<ClusterTask> TasksOf(Simulator simulator)
+    private static IEnumerable<ClusterTask> TasksOf(IClusterFacts cluster)
     {
-        var frameworks = simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed);
+        var frameworks = cluster.FrameworkTable.Known.Concat(cluster.FrameworkTable.Completed);
         var knownToMaster = frameworks.SelectMany(
             owner => owner.Tasks.Concat(owner.UnreachableTasks).Concat(owner.CompletedTasks));
-        var onAwaitedAgents = simulator.AgentTable.All
+        var onAwaitedAgents = cluster.AgentTable.All
             .Where(agent => agent.Status == AgentStatus.Awaited)
             .SelectMany(agent => agent.Tasks);
         return knownToMaster.Union(onAwaitedAgents);

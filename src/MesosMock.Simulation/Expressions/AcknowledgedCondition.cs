@@ -1,4 +1,4 @@
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>The wait condition <c>acknowledged</c>: no status update that a framework has got still
 /// awaits its acknowledgement.</summary>
@@ -10,8 +10,8 @@ internal sealed class AcknowledgedCondition : StateCondition
 
     public override Truth Evaluate(in WaitFacts facts)
     {
-        // Only a scenario may use the word, and a scenario has a simulator.
-        var pending = facts.Simulator!.PendingStatuses.Count;
+        // Only a scenario may use the word, and a scenario has a cluster.
+        var pending = facts.Cluster!.PendingStatuses.Count;
         WhyNot = pending == 0 ? null : $"not acknowledged: {Counts.Of(pending, "status update")}";
         return ToTruth(pending == 0);
     }

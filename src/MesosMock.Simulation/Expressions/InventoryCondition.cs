@@ -1,6 +1,6 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>
 /// A wait condition that counts reservations, volumes or operations: <c>count(volume(used=false))
@@ -61,18 +61,18 @@ internal sealed class InventoryCondition(
 
     public override Truth Evaluate(in WaitFacts facts)
     {
-        if (facts.Simulator is not { } simulator)
+        if (facts.Cluster is not { } cluster)
         {
             WhyNot = $"count({text}) is not known without a cluster";
             return Truth.Unknown;
         }
 
         var subject = fields.Contains("framework") ? null : facts.Subject;
-        var frameworks = simulator.FrameworkTable.Known
+        var frameworks = cluster.FrameworkTable.Known
             .Where(framework => subject is null || framework.Id == subject);
         var count = kind == Operation
             ? frameworks.Sum(framework => framework.Operations.Count(Matches))
-            : simulator.AgentTable.All.Sum(CountOn);
+            : cluster.AgentTable.All.Sum(CountOn);
         var isMet = comparison.Holds(count);
         WhyNot = isMet ? null : $"count({text}) is {count}, not {comparison}";
         return ToTruth(isMet);

@@ -3,11 +3,16 @@ using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MasterEventType = MesosMock.Protocol.V1.Master.EventType;
 
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>Parses wait expressions; stops at the first error.</summary>
-internal sealed class WaitParser(string text, bool isOfScenario)
+/// <param name="text">The expression.</param>
+/// <param name="isOfScenario">Whether the words of scenarios are allowed.</param>
+/// <param name="steady">What <c>steady</c> stands for; null if it will not be evaluated.</param>
+internal sealed class WaitParser(string text, bool isOfScenario, WaitNode? steady = null)
 {
+    public const string SteadyWord = "steady";
+
     /// <summary>The length limit of a wait expression: far more than people write, and still parsed
     /// quickly.</summary>
     public const int LengthMax = 100_000;
@@ -26,7 +31,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     private static readonly string[] Functions =
     [
         "count", "event", "call", "refusal", "lint", "fault", WorkCondition.Copies,
-        WorkCondition.Missing, SteadyCondition.Word, ProcessCondition.Word,
+        WorkCondition.Missing, SteadyWord, ProcessCondition.Word,
         AcknowledgedCondition.Word,
     ];
 
@@ -43,10 +48,6 @@ internal sealed class WaitParser(string text, bool isOfScenario)
 
     /// <summary>The conditions parsed so far that count journal entries.</summary>
     public List<EntryCondition> Counters { get; } = [];
-
-    /// <summary>The condition <c>steady</c>; null unless the wait expression has named
-    /// it.</summary>
-    public SteadyCondition? Steady { get; private set; }
 
     public WaitNode? Parse()
     {
@@ -137,10 +138,9 @@ internal sealed class WaitParser(string text, bool isOfScenario)
                 + "see mesosmock help scenarios");
         }
 
-        if (name == SteadyCondition.Word)
+        if (name == SteadyWord)
         {
-            Steady ??= new SteadyCondition();
-            return Steady;
+            return steady ?? new Unjudged();
         }
 
         if (name == AcknowledgedCondition.Word)
@@ -339,7 +339,7 @@ internal sealed class WaitParser(string text, bool isOfScenario)
             }
 
             var resemblesSeverity = NearestName.Find(text, Severities.Names) is not null;
-            return resemblesSeverity ? Severities.Explain(text) : LintCatalogue.FindProblem(text);
+            return resemblesSeverity ? Severities.Explain(text) : LintRuleIds.FindProblem(text);
         }
 
         var types = kind == JournalKind.Event
@@ -523,5 +523,10 @@ internal sealed class WaitParser(string text, bool isOfScenario)
     {
         Error = error;
         return null;
+    }
+
+    private sealed class Unjudged : StateCondition
+    {
+        public override Truth Evaluate(in WaitFacts facts) => Truth.Unknown;
     }
 }

@@ -1,10 +1,10 @@
 using MesosMock.Protocol.V1;
 
-namespace MesosMock.Simulation.Waits;
+namespace MesosMock.Simulation.Expressions;
 
 /// <summary>The tasks, agents and frameworks of a run so far. It finds the patterns of a condition
 /// that match none of them, and the spelling that was probably meant.</summary>
-internal sealed class KnownNames(Simulator simulator)
+internal sealed class KnownNames(IClusterFacts cluster)
 {
     // The most names that are compared with a misspelt one.
     private const int CandidatesMax = 2_000;
@@ -12,12 +12,12 @@ internal sealed class KnownNames(Simulator simulator)
     private const string NoTask = "it has matched no task";
 
     private IEnumerable<Framework> Frameworks =>
-        simulator.FrameworkTable.Known.Concat(simulator.FrameworkTable.Completed);
+        cluster.FrameworkTable.Known.Concat(cluster.FrameworkTable.Completed);
 
     private IEnumerable<ClusterTask> Tasks => Frameworks.SelectMany(known => known.ListedTasks);
 
     private IEnumerable<TaskLabel> Labels =>
-        Tasks.Select(task => task.Label).Concat(simulator.Journal.TaskNames.Remembered);
+        Tasks.Select(task => task.Label).Concat(cluster.Journal.TaskNames.Remembered);
 
     private IEnumerable<string> TaskIds => Labels.Select(task => task.Id);
 
@@ -46,7 +46,7 @@ internal sealed class KnownNames(Simulator simulator)
     /// </returns>
     public Unmatched? FindUnmatched(string field, Glob glob)
     {
-        var agentIds = simulator.AgentTable.All
+        var agentIds = cluster.AgentTable.All
             .SelectMany(agent => new[] { SelectorMatcher.ShortIdOf(agent), agent.Id.Value });
         var names = Frameworks.Select(framework => framework.Info.Name);
         return field switch
@@ -114,7 +114,7 @@ internal sealed class KnownNames(Simulator simulator)
     private IEnumerable<string> NamesOf(TargetKind kind) => kind switch
     {
         TargetKind.Task => TaskNames.Concat(TaskIds),
-        TargetKind.Agent => simulator.AgentTable.All.SelectMany(
+        TargetKind.Agent => cluster.AgentTable.All.SelectMany(
             agent => new[] { SelectorMatcher.ShortIdOf(agent), agent.Hostname, agent.Id.Value }),
         _ => Frameworks.SelectMany(framework => new[]
         {
@@ -156,7 +156,7 @@ internal sealed class KnownNames(Simulator simulator)
         {
             TargetKind.Task => Tasks.Any(task => SelectorMatcher.Matches(task, condition)),
             TargetKind.Agent =>
-                simulator.AgentTable.All.Any(agent => SelectorMatcher.Matches(agent, condition)),
+                cluster.AgentTable.All.Any(agent => SelectorMatcher.Matches(agent, condition)),
             TargetKind.Framework =>
                 Frameworks.Any(framework => SelectorMatcher.Matches(framework, condition)),
             _ => true,
@@ -175,7 +175,7 @@ internal sealed class KnownNames(Simulator simulator)
 /// <param name="Meant">What was probably meant; null if nothing is near.</param>
 internal sealed record Unmatched(string Written, string Reason, string? Meant)
 {
-    /// <summary>A clause for <see cref="Judgement.Unverified"/>.</summary>
+    /// <summary>A clause that says what a pass cannot verify.</summary>
     public string Clause => $"that {Written} is right ({Reason}{Advice})";
 
     /// <summary>For a breakpoint, which is set all the same, since a match may still come.

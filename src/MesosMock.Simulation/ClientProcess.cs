@@ -1,4 +1,4 @@
-namespace MesosMock.Simulation.Stories;
+namespace MesosMock.Simulation;
 
 /// <summary>What the server has found at the other end of a framework's stream.</summary>
 /// <param name="Id">The process id.</param>
