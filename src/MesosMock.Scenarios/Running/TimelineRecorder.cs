@@ -36,7 +36,8 @@ internal sealed class TimelineRecorder(Instant start)
     /// <param name="frameworks">The framework under test, and other frameworks with the same
     /// name.</param>
     /// <param name="known">Maps a task to its piece of work.</param>
-    public void Observe(IClusterFacts cluster, IReadOnlyList<Framework> frameworks, KnownWork? known)
+    public void Observe(
+        IClusterFacts cluster, IReadOnlyList<Framework> frameworks, KnownWork? known)
     {
         _now = (cluster.Now - start).TotalSeconds;
         var isConnected = frameworks.Any(framework => framework.CanAnswer);

@@ -13,6 +13,7 @@ internal sealed class ClusterTask
 {
     private TaskInfo _info = null!; // Info is required
     private TaskView? _view;
+    private TaskMarks _marks;
 
     public ClusterTask() => StageTimer = new(this);
 
@@ -182,29 +183,13 @@ internal sealed class ClusterTask
     /// </summary>
     public bool IsRefused { get; set; }
 
-    /// <summary>Whether the account of jobs has the task. Only observers use it.</summary>
-    public bool IsAccounted { get; set; }
-
     /// <inheritdoc cref="WorkLikeness.TitleOf"/>
     public string App => field ??= WorkLikeness.TitleOf(Info.Name);
-
-    /// <summary>Whether the account of services has the task as live, and not killed. Only
-    /// observers use it.</summary>
-    public bool IsInServiceAccount { get; set; }
-
-    /// <summary>Whether a failure was under way at its launch. Only observers use it.</summary>
-    public bool IsLaunchedAmidFailure { get; set; }
 
     /// <summary>Whether <see cref="LargeTasks"/> has taken parts out of its TaskInfo.</summary>
     public bool IsShortened { get; set; }
 
-    /// <summary>Whether its framework's health has counted the task's present failure. Only
-    /// observers use it.</summary>
-    public bool IsFailureCounted { get; set; }
-
-    /// <summary>Since when neither the task nor one that it replaces has run; null while it runs,
-    /// and before the first failure of its work. Only observers use it.</summary>
-    public Instant? DownSince { get; set; }
+    public ref TaskMarks Marks => ref _marks;
 
     public (double Cpus, double Mem) Size => (ResourcesView.Cpus, ResourcesView.Mem);
 

@@ -87,7 +87,7 @@ internal sealed class TaskSuccession(Framework framework)
         if (_prepared is { Old.Task: var old } match)
         {
             task.Replaces = new(old.Id, old.Subject, match.Sign is not null, match.IsAmbiguous);
-            task.DownSince = old.DownSince;
+            task.Marks.DownSince = old.Marks.DownSince;
         }
     }
 

@@ -52,7 +52,7 @@ internal sealed record AskedDifferences(IReadOnlyList<Problem> Present, Instant 
         Problem difference, Instant seenAt, Framework framework, JobAccount jobs)
     {
         var live = framework.Tasks.Where(Steadiness.IsLive);
-        var ofApp = live.Where(task => !task.IsAccounted && task.App == difference.App);
+        var ofApp = live.Where(task => !task.Marks.IsAccounted && task.App == difference.App);
         if (difference.IsOfNumber)
         {
             var count = ofApp.Count();

@@ -65,7 +65,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
             || options.Changes.RunTime != _countedBy.Changes.RunTime;
         _countedBy = options;
         _countedOn = kinds.Basis;
-        var lostJobs = Framework.Succession.Unreplaced.Where(task => task.IsAccounted);
+        var lostJobs = Framework.Succession.Unreplaced.Where(task => task.Marks.IsAccounted);
         var wereJobs = before.Jobs.Concat(lostJobs).ToHashSet();
         if (!isRestated && Baseline.Services.All(isService) && !wereJobs.Any(isService))
         {

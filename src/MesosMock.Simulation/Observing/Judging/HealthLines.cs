@@ -81,15 +81,15 @@ internal sealed class HealthLines(Observers observers, Judges judges)
 
     public void OnTaskChanged(ClusterTask task)
     {
-        var hasJustFailed = task.State.IsFailure() && !task.IsFailureCounted;
-        task.IsFailureCounted = task.State.IsFailure();
+        var hasJustFailed = task.State.IsFailure() && !task.Marks.IsFailureCounted;
+        task.Marks.IsFailureCounted = task.State.IsFailure();
         if (hasJustFailed)
         {
-            task.DownSince ??= Cluster.Now;
+            task.Marks.DownSince ??= Cluster.Now;
         }
         else if (task.State == TaskState.Running)
         {
-            task.DownSince = null;
+            task.Marks.DownSince = null;
         }
 
         var isWanted = task.IsKillAsked || task.Framework.HasLeft;

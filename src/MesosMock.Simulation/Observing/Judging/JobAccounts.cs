@@ -96,7 +96,8 @@ internal sealed class JobAccounts(Observers observers)
     public void CatchUp(Framework framework)
     {
         var entry = EntryOf(framework);
-        var tasks = framework.ListedTasks.Where(task => !task.IsAccounted && IsJob(task, entry))
+        var tasks = framework.ListedTasks
+            .Where(task => !task.Marks.IsAccounted && IsJob(task, entry))
             .ToList();
         var launches = tasks.Select(task => (Task: task, At: task.LaunchedAt, IsLaunch: true));
         var ends = tasks.Select(
@@ -105,7 +106,7 @@ internal sealed class JobAccounts(Observers observers)
             .ThenBy(step => step.Task.LaunchedAt);
         foreach (var (task, at, isLaunch) in steps)
         {
-            task.IsAccounted = true;
+            task.Marks.IsAccounted = true;
             if (isLaunch)
             {
                 entry.Account.OnLaunch(task);
@@ -129,10 +130,10 @@ internal sealed class JobAccounts(Observers observers)
             var entry = EntryOf(framework);
             entry.TakesAllTasks &= !isService;
             var live = framework.Tasks.Where(Steadiness.IsLive).ToList();
-            if (live.Exists(task => task.IsAccounted && !IsJob(task, entry)))
+            if (live.Exists(task => task.Marks.IsAccounted && !IsJob(task, entry)))
             {
                 entry.Account = new(this);
-                live.ForEach(task => task.IsAccounted = false);
+                live.ForEach(task => task.Marks.IsAccounted = false);
             }
 
             CatchUp(framework);
@@ -143,9 +144,9 @@ internal sealed class JobAccounts(Observers observers)
     {
         _launchesInCall++;
         var entry = EntryOf(task.Framework);
-        task.IsAccounted = IsJob(task, entry);
-        entry.HasServices |= !task.IsAccounted;
-        if (task.IsAccounted)
+        task.Marks.IsAccounted = IsJob(task, entry);
+        entry.HasServices |= !task.Marks.IsAccounted;
+        if (task.Marks.IsAccounted)
         {
             entry.Account.OnLaunch(task);
         }
@@ -154,14 +155,14 @@ internal sealed class JobAccounts(Observers observers)
     public void OnState(ClusterTask task, TaskState state)
     {
         // A real task is known as a job only once it has its process.
-        if (task is { IsAccounted: false, Process: not null, OverAt: null }
+        if (task is { Marks.IsAccounted: false, Process: not null, OverAt: null }
             && EntryOf(task.Framework) is var entry && IsJob(task, entry))
         {
-            task.IsAccounted = true;
+            task.Marks.IsAccounted = true;
             entry.Account.OnLaunch(task);
         }
 
-        if (task.IsAccounted)
+        if (task.Marks.IsAccounted)
         {
             _entries.Find(task.Framework.Id)?.Account.OnState(task, state, Cluster.Now);
         }

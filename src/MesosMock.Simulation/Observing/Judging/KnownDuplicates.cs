@@ -11,7 +11,7 @@ internal sealed class KnownDuplicates
     /// <param name="now">The present.</param>
     public void Add(IEnumerable<ClusterTask> tasks, Instant now)
     {
-        var live = tasks.Where(task => task.IsInServiceAccount).ToList();
+        var live = tasks.Where(task => task.Marks.IsInServiceAccount).ToList();
         var since = live.Min(FindSince) ?? now;
         Remove(live);
         if (live.Count > 1)

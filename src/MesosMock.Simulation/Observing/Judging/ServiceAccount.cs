@@ -90,7 +90,7 @@ internal sealed class ServiceAccount(Framework framework)
 
     public void OnLaunch(ClusterTask task, Observers observers)
     {
-        task.IsLaunchedAmidFailure = IsAmidFailure(observers);
+        task.Marks.IsLaunchedAmidFailure = IsAmidFailure(observers);
         if (!MayBeService(task, observers))
         {
             return;
@@ -102,14 +102,14 @@ internal sealed class ServiceAccount(Framework framework)
             var pause = (now - GrewAt).GetValueOrDefault();
             var isOneStart = pause < Steadiness.RecoveryTimeout * observers.Cluster.Clock.Speed;
             LongestPause = isOneStart ? Durations.Max(LongestPause, pause) : TimeSpan.Zero;
-            HasGrownAmidFailure = task.IsLaunchedAmidFailure;
+            HasGrownAmidFailure = task.Marks.IsLaunchedAmidFailure;
             GrewAt = now;
             DeclinedWhenGrown = framework.Metrics.OffersDeclined;
         }
 
         Leave(task);
         if (_liveByName.TryGetValue(task.Info.Name, out var namesakes)
-            && namesakes is { Count: 1, Newest: { IsInServiceAccount: true } older }
+            && namesakes is { Count: 1, Newest: { Marks.IsInServiceAccount: true } older }
             && (task.Replaces is null || namesakes.Most == 1))
         {
             // A task with another name may have been taken for its replacement.
@@ -140,12 +140,12 @@ internal sealed class ServiceAccount(Framework framework)
     /// <summary>The master has listed a task, or has changed its state.</summary>
     public void OnChanged(ClusterTask task, Observers observers)
     {
-        _hasFinishedJob |= task is { State: TaskState.Finished, IsAccounted: true };
+        _hasFinishedJob |= task is { State: TaskState.Finished, Marks.IsAccounted: true };
         if (!Steadiness.IsLive(task))
         {
             OnOver(task, observers);
         }
-        else if (task is { IsInServiceAccount: false, IsKillAsked: false }
+        else if (task is { Marks.IsInServiceAccount: false, IsKillAsked: false }
             && MayBeService(task, observers))
         {
             var isBack = task.OverAt is not null || task.IsReplaced;
@@ -164,7 +164,7 @@ internal sealed class ServiceAccount(Framework framework)
     /// <summary>A task has ended, or the master has lost it.</summary>
     public void OnOver(ClusterTask task, Observers observers)
     {
-        if (!task.IsInServiceAccount)
+        if (!task.Marks.IsInServiceAccount)
         {
             return;
         }
@@ -178,7 +178,7 @@ internal sealed class ServiceAccount(Framework framework)
             Open(new(copy.Older, newer: null, copy.From) { IsReturn = true });
         }
 
-        if (task is not { State: TaskState.Finished, IsAccounted: true })
+        if (task is not { State: TaskState.Finished, Marks.IsAccounted: true })
         {
             OnHit(observers.Cluster.Now);
         }
@@ -187,7 +187,7 @@ internal sealed class ServiceAccount(Framework framework)
     /// <summary>The framework is told that a task has failed, although that runs on.</summary>
     public void OnToldFailure(TaskId id, Instant now)
     {
-        if (framework.Tasks.Find(id) is { IsInServiceAccount: true } task
+        if (framework.Tasks.Find(id) is { Marks.IsInServiceAccount: true } task
             && !task.AgentState.IsTerminal() && task.Agent.IsReachable && FindCopy(task) is null)
         {
             OnHit(now);
@@ -204,7 +204,7 @@ internal sealed class ServiceAccount(Framework framework)
     /// <summary>The first KILL for a task has come.</summary>
     public void OnKill(ClusterTask task, Observers observers)
     {
-        if (!task.IsInServiceAccount)
+        if (!task.Marks.IsInServiceAccount)
         {
             return;
         }
@@ -365,7 +365,7 @@ internal sealed class ServiceAccount(Framework framework)
 
     private void Enter(ClusterTask task)
     {
-        task.IsInServiceAccount = true;
+        task.Marks.IsInServiceAccount = true;
         AddToApp(task, 1);
         var (count, most, _) = _liveByName.GetValueOrDefault(task.Info.Name);
         _liveByName[task.Info.Name] = new(count + 1, Math.Max(most, count + 1), task);
@@ -377,19 +377,19 @@ internal sealed class ServiceAccount(Framework framework)
 
     private void Leave(ClusterTask task)
     {
-        if (!task.IsInServiceAccount)
+        if (!task.Marks.IsInServiceAccount)
         {
             return;
         }
 
-        task.IsInServiceAccount = false;
+        task.Marks.IsInServiceAccount = false;
         AddToApp(task, -1);
         Duplicates.Remove(task);
         if (_liveByName.Remove(task.Info.Name, out var namesakes) && namesakes.Count > 1)
         {
             var copy = FindCopy(task);
             var endsCopy =
-                namesakes.Newest == task || copy is { Newer.IsLaunchedAmidFailure: true };
+                namesakes.Newest == task || copy is { Newer.Marks.IsLaunchedAmidFailure: true };
             var other = endsCopy ? copy?.OtherThan(task) : null;
             _liveByName[task.Info.Name] = new(
                 namesakes.Count - 1,
@@ -457,7 +457,7 @@ internal sealed class ServiceAccount(Framework framework)
         copy.IsEndedByKill = isIntended;
         var isRoutine = copy.IsReturn
             ? isIntended && copy.Length < ServiceCopy.KillTime
-            : copy.Newer is { IsLaunchedAmidFailure: false };
+            : copy.Newer is { Marks.IsLaunchedAmidFailure: false };
         if (copy.Newer is not null && !isRoutine)
         {
             Keep(_endedCopies, copy, ended => (ended.From, ended.Older));

@@ -170,7 +170,7 @@ internal sealed class ServiceJudge(
         DifferenceKind.Fewer
             when difference.App is { Kills: [] } app && app.Lost.Count < app.Lack =>
             _lasting.GetValueOrDefault((DifferenceKind.Fewer, app.Name))?.Since,
-        DifferenceKind.Fewer => difference.Tasks.Min(task => task.OverAt ?? task.DownSince)
+        DifferenceKind.Fewer => difference.Tasks.Min(task => task.OverAt ?? task.Marks.DownSince)
             ?? difference.App.Kills.Max(kill => (Instant?)kill.At),
         DifferenceKind.Twice => Baseline.Account.FindCopy(difference.Tasks[0])?.From
             ?? difference.Tasks[^1].LaunchedAt,
@@ -227,7 +227,7 @@ internal sealed class ServiceJudge(
 
         // Amid a framework's start, a baseline does not know how many equal tasks an app wants.
         var twice = _rulings.Where(one => one.Difference.Kind == DifferenceKind.Twice
-            && one.Difference.Tasks is [var oldest, .., { IsLaunchedAmidFailure: true }]
+            && one.Difference.Tasks is [var oldest, .., { Marks.IsLaunchedAmidFailure: true }]
             && oldest.RanAt < Baseline.At
             && !rules.MayBeStarting(one.Difference.App));
         foreach (var (difference, ruling) in twice)

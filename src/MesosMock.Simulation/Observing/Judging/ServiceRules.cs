@@ -210,7 +210,8 @@ internal sealed record ServiceRules(
 
         var isRestart = stated.ReplacesHealthyTasks is true && !IsNew(twice.Tasks[0]);
         var isFree = HasStatedHealth
-            && (Baseline.Replicas <= 1 || !twice.Tasks[^1].IsLaunchedAmidFailure || isRestart);
+            && (Baseline.Replicas <= 1 || !twice.Tasks[^1].Marks.IsLaunchedAmidFailure
+                || isRestart);
         var mayGrow = MayBeStarting(twice.App) || Baseline.Replicas < Design.Replicas;
         var isNextReplica = MayHaveSeveral(twice.App, stated)
             || (!twice.App.Before.HasOwnNames && mayGrow);
@@ -259,7 +260,7 @@ internal sealed record ServiceRules(
             || (mayBeStarting && (!isInterrupted || Baseline.Apps.Count == 1));
         var mayBeUnaware = IsNew(older) && copied.Copy is { MayBeUnaware: true }
             && !(mayBeStarting && copied.Copy is { Length: null });
-        if (!newer.IsLaunchedAmidFailure || isNextReplica || mayBeUnaware
+        if (!newer.Marks.IsLaunchedAmidFailure || isNextReplica || mayBeUnaware
             || MayRestart(app, stated))
         {
             return Ruling.Pass;
@@ -349,7 +350,7 @@ internal sealed record ServiceRules(
         var app = changed.App;
         var isOwnChange = changed.Part is null || app.Before.Upgrade is not null
             || app.Before.JustKilled is not []
-            || !changed.Tasks.Any(task => task.IsLaunchedAmidFailure);
+            || !changed.Tasks.Any(task => task.Marks.IsLaunchedAmidFailure);
         var mayUpgrade = stated.Versions == AppVersions.Rolling || (stated.Versions is null
             && (isOwnChange || (stated.ReplacesHealthyTasks is true && app.Kills is not [])));
         var isFree = stated.Versions is null && (HasStatedHealth
@@ -414,11 +415,12 @@ internal sealed record ServiceRules(
     private bool IsExplained(ServiceKill kill, AppState app, AppDesign stated)
     {
         // A broken stream hides a launch, but explains none that nothing had called for.
-        var wasUncalledFor = kill.Task is { Replaces: null, IsLaunchedAmidFailure: true }
+        var wasUncalledFor = kill.Task is { Replaces: null, Marks.IsLaunchedAmidFailure: true }
             && !Baseline.MayGrow && !Account.MayBeMisledAbout(kill.Task, Cluster);
         var isStray = kill.WasStuck || (IsNew(kill.Task) && kill.MayBeUnaware && !wasUncalledFor)
             || (Baseline.MayGrow && app.Before.Tasks is []);
-        var isOfCopy = kill.Copy is { Newer.IsLaunchedAmidFailure: true } && app.Before.HasOwnNames
+        var isOfCopy = kill.Copy is { Newer.Marks.IsLaunchedAmidFailure: true }
+            && app.Before.HasOwnNames
             && TaskVersion.AreSame(kill.Copy.Older, kill.Copy.Newer);
         var mayUpgrade = stated.ReplacesHealthyTasks is not false
             || stated.Versions > AppVersions.Fixed;

@@ -84,8 +84,8 @@ internal sealed class Trouble(Instant began)
         var ended = framework.Succession.Ended.Where(judge.IsService);
         var starting = framework.Tasks.Where(task => judge.IsService(task)
             && task is { State: TaskState.Staging or TaskState.Starting, IsKillAsked: false });
-        var gaps = ended.Select(task => task.DownSince ?? task.OverAt)
-            .Concat(starting.Select(task => (Instant?)(task.DownSince ?? task.LaunchedAt)));
+        var gaps = ended.Select(task => task.Marks.DownSince ?? task.OverAt)
+            .Concat(starting.Select(task => (Instant?)(task.Marks.DownSince ?? task.LaunchedAt)));
 
         // Older gaps are of work that the framework has given up, and that nobody misses any more.
         return gaps.OrderDescending().ElementAtOrDefault(lack - 1);

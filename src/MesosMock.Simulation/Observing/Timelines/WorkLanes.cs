@@ -146,7 +146,7 @@ internal sealed class WorkLanes(Observers observers)
     {
         if (task.OverAt < Cluster.Now)
         {
-            return task.IsReplaced || task.IsKillAsked || task.DownSince is not null;
+            return task.IsReplaced || task.IsKillAsked || task.Marks.DownSince is not null;
         }
 
         return task is { State: TaskState.Running, Replaces: not null };
