@@ -140,14 +140,15 @@ internal sealed class MasterServer : IAsyncDisposable
 
     /// <summary>Sets the one observer that is called after each turn of the loop.</summary>
     /// <param name="afterTurn">Called within the turn: it must be quick, and only read.</param>
-    public void Watch(Action<Cluster> afterTurn) => _services.Waits.Observer = afterTurn;
+    public void Watch(Action<ObservedCluster> afterTurn) => _services.Waits.Observer = afterTurn;
 
     /// <summary>Runs one turn of the cluster loop, which does the work that is due.</summary>
     public void Tick() => _services.Loop.Tick();
 
     /// <summary>Reads the cluster's state in a separate turn of the loop.</summary>
     /// <param name="read">Must be quick, and change nothing in the cluster.</param>
-    internal ValueTask<T> ReadAsync<T>(Func<Cluster, T> read) => _services.Loop.ReadAsync(read);
+    internal ValueTask<T> ReadAsync<T>(Func<ObservedCluster, T> read) =>
+        _services.Loop.ReadAsync(read);
 
     /// <summary>Applies a command in order with the actions of <see cref="Console"/>.</summary>
     internal Task ApplyAsync(Command command)
@@ -158,10 +159,10 @@ internal sealed class MasterServer : IAsyncDisposable
     }
 
     /// <summary>Takes a snapshot of the cluster.</summary>
-    internal ValueTask<ClusterView> TakeViewAsync() => _services.Loop.TakeViewAsync();
+    internal ValueTask<ObservedView> TakeViewAsync() => _services.Loop.TakeViewAsync();
 
     /// <summary>Takes a snapshot of the cluster with its timeline.</summary>
-    internal ValueTask<ClusterView> TakeConsoleViewAsync() =>
+    internal ValueTask<ObservedView> TakeConsoleViewAsync() =>
         _services.Loop.TakeConsoleViewAsync(described: null);
 
     /// <summary>The cluster's time and newest journal entry, without a turn of its loop.</summary>
@@ -419,9 +420,9 @@ internal sealed class MasterServer : IAsyncDisposable
         var cluster = CreateCluster(options, start, journal);
         var agents = options.Cluster.AgentPort is null ? null : new AgentListeners(logger);
         opened.Add(agents);
-        var realTime = cluster.Simulator.Observers.RealTime;
+        var realTime = cluster.Observers.RealTime;
         var lint = options.Lint.IsEnabled
-            ? new LintDriver(cluster.StartLinter(options.Lint), hub, realTime, logger)
+            ? new LintDriver(cluster.Observers.StartLinter(options.Lint), hub, realTime, logger)
             : null;
         var loop = new ClusterLoop(cluster, clock, hub, fault, log, waits)
         {
@@ -431,9 +432,9 @@ internal sealed class MasterServer : IAsyncDisposable
             Processes = processes,
             RealTime = new(realTime, time, detectsStalls: time == TimeProvider.System),
             Lint = lint,
-            Client = new ClientDriver(cluster.Simulator.Observers.ManualStops, realTime),
+            Client = new ClientDriver(cluster.Observers.ManualStops, realTime),
             Scheduler = options.Scheduler is { } scheduler
-                ? new SchedulerDriver(scheduler, cluster.Simulator, lint)
+                ? new SchedulerDriver(scheduler, cluster, lint)
                 : null,
             Files = new FileEffects(options.SaveRatios, options.SaveExpectation, journal, failures),
         };
@@ -467,19 +468,19 @@ internal sealed class MasterServer : IAsyncDisposable
         return (services, log);
     }
 
-    private static Cluster CreateCluster(
+    private static ObservedCluster CreateCluster(
         MasterServerOptions options, Instant start, JournalStore journal)
     {
-        var cluster = new Cluster(options.Cluster, start, journal);
+        var cluster = new ObservedCluster(options.Cluster, start, journal);
         var simulator = cluster.Simulator;
         if (options.IsDrivenByTest)
         {
-            simulator.Observers.History = new CallHistory(simulator);
+            cluster.Observers.History = new CallHistory(simulator);
         }
 
         if (options.Predecessor is { } predecessor)
         {
-            simulator.Observers.Scheduler.Origin = predecessor.Origin;
+            cluster.Observers.Scheduler.Origin = predecessor.Origin;
             simulator.Ids.NextFramework =
                 Math.Max(simulator.Ids.NextFramework, predecessor.NextFramework);
         }

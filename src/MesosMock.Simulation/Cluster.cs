@@ -4,7 +4,7 @@ namespace MesosMock.Simulation;
 /// The simulator: a master, its agents and everything that runs on them. Commands and time drive
 /// it; effects are its output. It never waits and reads no clock. One caller at a time.
 /// </summary>
-internal sealed class Cluster
+internal class Cluster
 {
     private readonly Simulator _simulator;
 
@@ -12,9 +12,15 @@ internal sealed class Cluster
     /// <param name="options">The settings of the cluster; must be valid.</param>
     /// <param name="start">The start of simulated time.</param>
     /// <param name="journal">Stores the journal; null for none.</param>
-    public Cluster(ClusterOptions options, Instant start, IJournal? journal = null)
+    /// <param name="observe">Creates the observer, which is notified from the first agent on.
+    /// </param>
+    public Cluster(
+        ClusterOptions options,
+        Instant start,
+        IJournal? journal,
+        Func<IClusterFacts, IClusterObserver> observe)
     {
-        _simulator = new Simulator(options, start, journal);
+        _simulator = new Simulator(options, start, journal, observe);
         AgentArrivals.AddGroups(options.Agents, _simulator);
         _simulator.Allocator.Start();
         _simulator.ResourcePressure.Start();
@@ -57,7 +63,7 @@ internal sealed class Cluster
     /// <summary>
     /// A snapshot of the cluster. Take it where commands are applied; read it on any thread.
     /// </summary>
-    public ClusterView View => new(_simulator);
+    public virtual ClusterView View => new(_simulator);
 
     /// <summary>How many targets a selector matches now.</summary>
     /// <param name="selector">A selector of one kind.</param>
@@ -69,13 +75,6 @@ internal sealed class Cluster
     internal IReadOnlyList<MetricGroup> Metrics => MetricsSnapshot.Of(_simulator);
 
     internal ClusterFigures Figures => ClusterFigures.Of(_simulator);
-
-    /// <summary>Starts a linter. Call it before the first command.</summary>
-    public Linter StartLinter(LintOptions options)
-    {
-        _simulator.Observers.Linter = new Linter(_simulator.Observers, options);
-        return _simulator.Observers.Linter;
-    }
 
     /// <summary>Advances the time and fires all timers that are due on the way, in order.</summary>
     /// <remarks>If a timer hits a breakpoint, the time advances only to that moment.</remarks>
@@ -151,12 +150,6 @@ internal sealed class Cluster
     /// <summary>Appends the simulator's pending effects to a list, in order, and clears
     /// them.</summary>
     public void TakeEffects(List<Effect> effects) => _simulator.TakeEffects(effects);
-
-    /// <summary>A cluster snapshot that also has the timeline, the ended offers, and the reasons
-    /// why frameworks get no offers.</summary>
-    /// <param name="described">The id of the agent or framework to describe; null for none.</param>
-    internal ClusterView ViewForConsole(string? described = null) =>
-        ClusterView.ForConsole(_simulator, described);
 
     /// <inheritdoc cref="LeaderElection.StateOf"/>
     internal ReplyContent.Older ViewMaster(int number) => _simulator.Masters.StateOf(number);

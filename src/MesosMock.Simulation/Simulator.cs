@@ -10,7 +10,11 @@ internal sealed class Simulator : IClusterFacts
 {
     private readonly List<Effect> _effects = [];
 
-    public Simulator(ClusterOptions options, Instant start, IJournal? journal = null)
+    public Simulator(
+        ClusterOptions options,
+        Instant start,
+        IJournal? journal,
+        Func<IClusterFacts, IClusterObserver> observe)
     {
         RoleWhitelist.Validate(options);
         Authorizer = Authorizer.Of(options);
@@ -64,7 +68,7 @@ internal sealed class Simulator : IClusterFacts
         Faults = new(this);
         Messages = new(this);
         Breakpoints = new(this);
-        Observers = new(this);
+        Observers = observe(this);
     }
 
     /// <summary>The settings of the cluster; some may change at runtime.</summary>
@@ -191,7 +195,7 @@ internal sealed class Simulator : IClusterFacts
 
     public JournalWriter Journal { get; }
 
-    public Observers Observers { get; }
+    public IClusterObserver Observers { get; }
 
     /// <summary>A callback for each event that a fault keeps from a framework; may be
     /// null.</summary>

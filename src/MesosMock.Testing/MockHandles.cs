@@ -229,7 +229,7 @@ internal sealed class OwnMock : IMockHandle
     {
         public Task<string?>? FreshCluster => request.FreshCluster;
 
-        public string? Replay(ClusterView view, long? story) =>
+        public string? Replay(ObservedView view, long? story) =>
             ActionLanguage.SchedulerActions.NoReplay;
 
         public string? Reset(bool keeps) => request.Reset(keeps);

@@ -205,7 +205,7 @@ internal sealed class ConsoleApp
         }
     }
 
-    public TimeSpan Update(ClusterView view)
+    public TimeSpan Update(ObservedView view)
     {
         Context.View = view;
         Context.Checks.Update();

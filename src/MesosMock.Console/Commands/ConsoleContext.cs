@@ -80,7 +80,7 @@ internal sealed class ConsoleContext(TimeProvider time)
     public Action<string, ActionStory> GotoStory { get; set; } = (_, _) => { };
 
     /// <summary>The newest snapshot; null before the first one.</summary>
-    public ClusterView? View { get; set; }
+    public ObservedView? View { get; set; }
 
     /// <summary>The files that the mock or this console could not write.</summary>
     public IReadOnlyList<WriteFailure> WriteFailures =>

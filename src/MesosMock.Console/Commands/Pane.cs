@@ -86,12 +86,12 @@ internal abstract class Pane(char number, string title)
     public virtual BoardNeed FindNeed(BoardRoom room) => new(room.RowsShared, HasChart: false);
 
     /// <summary>Updates counters that are needed even while the pane is hidden.</summary>
-    public virtual void Watch(ClusterView view)
+    public virtual void Watch(ObservedView view)
     {
     }
 
     /// <summary>Updates the pane from a new snapshot while the pane is shown.</summary>
-    public abstract void Update(ClusterView view);
+    public abstract void Update(ObservedView view);
 
     /// <summary>Time that background work on the rows took since the last call.</summary>
     public virtual TimeSpan TakeCost() => TimeSpan.Zero;

@@ -100,7 +100,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
 
     /// <summary>Passes a new snapshot to the panes. Returns how long background work on the rows
     /// took for the previous one.</summary>
-    public TimeSpan Update(ClusterView view)
+    public TimeSpan Update(ObservedView view)
     {
         var cost = TimeSpan.Zero;
         foreach (var pane in panes)
@@ -128,7 +128,7 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
     /// </param>
     /// <returns>The rows that the note gets.</returns>
     public int Arrange(
-        Rectangle body, int noteRows, ClusterView? view, bool hasOlderFailure = false)
+        Rectangle body, int noteRows, ObservedView? view, bool hasOlderFailure = false)
     {
         Pane[] hidden = [.. panes.Where(pane => pane != Focused && !IsShown(pane))];
 

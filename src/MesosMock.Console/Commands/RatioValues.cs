@@ -15,7 +15,7 @@ internal sealed class RatioValues(TimeProvider time)
 
     // The values that the ratios had before the user began to edit the selected row.
     private readonly Dictionary<string, RatioValue> _valuesBeforeEdit = [];
-    private ClusterView? _view;
+    private ObservedView? _view;
     private long? _changeSentAt;
 
     // The setting whose typed value no snapshot has shown yet; null for none.
@@ -40,7 +40,7 @@ internal sealed class RatioValues(TimeProvider time)
     /// <summary>A row's value; null before the first snapshot.</summary>
     public RatioValue? ValueOf(RatioRow row) => _values.GetValueOrDefault(row.Key);
 
-    public void Update(ClusterView view)
+    public void Update(ObservedView view)
     {
         _view = view;
         var awaitsAnswer = _changeSentAt is { } sent && time.GetElapsedTime(sent) <= AnswerTime;

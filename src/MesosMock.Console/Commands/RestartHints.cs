@@ -79,18 +79,18 @@ internal static class RestartHints
 
     /// <summary>Whether every framework is gone, and no failure that goes on explains that.
     /// </summary>
-    private static bool IsStopped(ClusterView view) => view.Health is not []
+    private static bool IsStopped(ObservedView view) => view.Health is not []
         && view.Health.All(health => health is { Doubt: null, Problem: { } problem }
             && (problem.IsExit || problem.Kind is ProblemKind.Removed
                 || (problem.Kind is ProblemKind.NotSubscribed && HasLasted(health, view))))
         && !view.Frameworks.Any(framework => framework is { IsConnected: true, IsPhantom: false });
 
     /// <summary>A running framework subscribes again within its usual delay.</summary>
-    private static bool HasLasted(FrameworkHealth health, ClusterView view) =>
+    private static bool HasLasted(FrameworkHealth health, ObservedView view) =>
         view.Now - health.Since >= StoryVerdict.UsualDelay * view.Clock.Speed;
 
     /// <summary>Whether a framework has taken the place of one with its name.</summary>
-    private static bool HasRestarted(ClusterView view)
+    private static bool HasRestarted(ObservedView view)
     {
         var lastAction = view.Stories.LastOrDefault(story => story.Source == StorySource.Action);
         var gone = view.Frameworks.Concat(view.CompletedFrameworks).Where(one => !one.IsConnected);
@@ -101,7 +101,7 @@ internal static class RestartHints
 
     /// <summary>The story of the configuration is left out, since the restart itself fails it.
     /// </summary>
-    private static bool HasFailureToReplay(ClusterView view) =>
+    private static bool HasFailureToReplay(ObservedView view) =>
         StoryChoice.FindToReplay(view) is { } failed
         && view.Stories.All(story =>
             story.Sequence != failed.Sequence || story.Source != StorySource.Configuration);

@@ -6,7 +6,7 @@ namespace MesosMock.Console.Commands;
 /// <summary>The selected or marked rows, and their related objects.</summary>
 /// <param name="Kind">The kind of the rows.</param>
 /// <param name="View">The snapshot that contains the rows.</param>
-internal sealed record Selection(TargetKind Kind, ClusterView View)
+internal sealed record Selection(TargetKind Kind, ObservedView View)
 {
     public IReadOnlyList<FrameworkId> Frameworks { get; init; } = [];
 
@@ -24,14 +24,14 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
     /// </summary>
     public Action? Unmark { get; init; }
 
-    public static Selection Of(IReadOnlyList<FrameworkView> frameworks, ClusterView view) =>
+    public static Selection Of(IReadOnlyList<FrameworkView> frameworks, ObservedView view) =>
         new(TargetKind.Framework, view)
         {
             Frameworks = [.. frameworks.Select(framework => framework.Id)],
             Offers = [.. frameworks.SelectMany(framework => framework.Offers)],
         };
 
-    public static Selection Of(IReadOnlyList<AgentView> agents, ClusterView view) =>
+    public static Selection Of(IReadOnlyList<AgentView> agents, ObservedView view) =>
         new(TargetKind.Agent, view)
         {
             Agents = agents,
@@ -39,7 +39,7 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
             Offers = [.. agents.SelectMany(agent => agent.Offers)],
         };
 
-    public static Selection Of(IReadOnlyList<TaskView> tasks, ClusterView view) =>
+    public static Selection Of(IReadOnlyList<TaskView> tasks, ObservedView view) =>
         OfAgents(tasks.Select(task => task.AgentId), view) with
         {
             Kind = TargetKind.Task,
@@ -47,7 +47,7 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
             Tasks = tasks,
         };
 
-    public static Selection Of(IReadOnlyList<OfferView> offers, ClusterView view) =>
+    public static Selection Of(IReadOnlyList<OfferView> offers, ObservedView view) =>
         OfAgents(offers.Select(offer => offer.AgentId), view) with
         {
             Kind = TargetKind.Offer,
@@ -71,7 +71,7 @@ internal sealed record Selection(TargetKind Kind, ClusterView View)
     public ChaosRequest RequestOf(string action, TargetKind kind, string arguments = "") =>
         ChaosMenus.RequestOf(action, ChaosMenus.NounOf(kind), KeysOf(kind), arguments);
 
-    private static Selection OfAgents(IEnumerable<AgentId> ids, ClusterView view) =>
+    private static Selection OfAgents(IEnumerable<AgentId> ids, ObservedView view) =>
         Of(ids.Distinct().Select(view.FindAgent).OfType<AgentView>().ToArray(), view);
 
     private static TaskView? FindRunningTask(AgentView agent) =>

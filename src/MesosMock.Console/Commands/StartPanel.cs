@@ -6,7 +6,7 @@ namespace MesosMock.Console.Commands;
 /// last output and the likely cause if its start is in trouble.</summary>
 internal static class StartPanel
 {
-    public static IEnumerable<ToneText> Welcome(ConsoleContext context, ClusterView view)
+    public static IEnumerable<ToneText> Welcome(ConsoleContext context, ObservedView view)
     {
         var url = context.Sources.Url;
         if (DemoKeys.SuggestFailure(context) is { } failure)

@@ -173,7 +173,7 @@ internal static class StatusLine
             .Add($" {WriteFailureNotice.Summarize(failures, isBrief)} ").Finish();
     }
 
-    private static string CountsOf(ClusterView view)
+    private static string CountsOf(ObservedView view)
     {
         var registered = view.Agents.Count;
         var listed = view.ListedAgents.Count(agent => !agent.HasLeft);
@@ -187,7 +187,7 @@ internal static class StatusLine
     /// <summary>The clock comes first in the status line, since it explains why nothing else
     /// moves.</summary>
     private static IEnumerable<Part> ActiveChangesOf(
-        ClusterView view, int namedRatios, bool namesFaults)
+        ObservedView view, int namedRatios, bool namesFaults)
     {
         var counts = view.ActiveChanges.CountBy(item => item.Kind).ToDictionary();
         HashSet<string> shown = [];
@@ -231,7 +231,7 @@ internal static class StatusLine
         }
     }
 
-    private static string Summarize(ActiveChange item, ClusterView view, int countOfKind)
+    private static string Summarize(ActiveChange item, ObservedView view, int countOfKind)
     {
         var line = ActiveChangeText.LineOf(item, view.Now);
         return item switch

@@ -54,7 +54,7 @@ internal sealed class StatusMessages(TimeProvider time)
 
     /// <summary>Ends an answer early if its action has ended by itself. A snapshot from before the
     /// action does not have it either, so one must have shown it first.</summary>
-    public void Update(ClusterView view)
+    public void Update(ObservedView view)
     {
         var isNextUndo = Current?.Action is { } action && view.NextUndo?.Sequence == action;
         if (_wasNextUndo && !isNextUndo)

@@ -89,7 +89,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     /// <summary>Calls and events would distract from a story, a check or an exit. They come
     /// before the first action, and again once the newest story has folded.</summary>
-    private bool HasRoomForMessages(ClusterView view)
+    private bool HasRoomForMessages(ObservedView view)
     {
         if (Context.Checks.Current is not null || Context.Checks.Test is not null
             || view.Scheduler is { State: SchedulerState.Exited } or { LikelyCause: not null })
@@ -102,7 +102,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return isFolded || !view.HasActions;
     }
 
-    private void AddMessages(List<ToneText> lines, ClusterView view, int rows)
+    private void AddMessages(List<ToneText> lines, ObservedView view, int rows)
     {
         if (rows < MessageRowsMin || _messages.Read(view) is not [_, ..] messages)
         {
@@ -149,7 +149,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         return rows;
     }
 
-    private IReadOnlyList<ToneText> WriteNews(ClusterView view, Size size)
+    private IReadOnlyList<ToneText> WriteNews(ObservedView view, Size size)
     {
         // A story explains an exit that followed an action.
         if (!IsExitInStory(view) && StartPanel.Write(Context, size, _fitter) is { } ofTrouble)
@@ -227,7 +227,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     /// <summary>Why a SUBSCRIBE has failed comes first, and then how to connect. The stories of
     /// actions get the other rows; those of the configuration have nothing to tell yet.</summary>
-    private List<ToneText> WriteWelcome(ClusterView view, Size size)
+    private List<ToneText> WriteWelcome(ObservedView view, Size size)
     {
         var lines = Warnings.Fit(view, size with { Height = size.Height - 1 });
         lines.AddRange(
@@ -241,7 +241,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
     }
 
     /// <returns>Null if the user needs no hint, or if the newest story has its own.</returns>
-    private ToneText? ChooseHint(ClusterView view)
+    private ToneText? ChooseHint(ObservedView view)
     {
         if (FindSuggesting() is not null)
         {
@@ -298,7 +298,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     /// <summary>Whether the exit is the end of a batch framework, whose story has the verdict.
     /// </summary>
-    private static bool IsEndOfWork(ClusterView view) => view.StoriesByLastAction switch
+    private static bool IsEndOfWork(ObservedView view) => view.StoriesByLastAction switch
     {
         [.., { HasAllowedExit: true, Judgement.HasRecovered: true }] => true,
         [.., { Judgement.Difference.Kind: ProblemKind.JobGivenUp }] => view.Frameworks.Count == 0,
@@ -307,7 +307,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         _ => false,
     };
 
-    private static bool IsExitInStory(ClusterView view) =>
+    private static bool IsExitInStory(ObservedView view) =>
         view.StoriesByLastAction is [.., { Judgement.Problem.Kind: ProblemKind.ProcessEnded }];
 
     /// <summary>The last output lines of the framework's process, if its exit is not part of the
@@ -329,14 +329,14 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     /// <summary>Warnings get a third of the rows, or all the rows that the stories and the hint
     /// leave empty.</summary>
-    private int CountRowsForWarnings(ClusterView view, Size size)
+    private int CountRowsForWarnings(ObservedView view, Size size)
     {
         List<ToneText> stories = [];
         AddStories(stories, view, size);
         return Math.Max(size.Height / 3, size.Height - stories.Count - 1);
     }
 
-    private void AddStories(List<ToneText> lines, ClusterView view, Size size)
+    private void AddStories(List<ToneText> lines, ObservedView view, Size size)
     {
         var entries = Context.Verdicts.Current;
         var shownAbove = FindOlderFailures();
@@ -372,7 +372,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     /// <summary>A pass folds when the next story comes, or when the user has had time to read it.
     /// </summary>
-    private static bool IsFolded(StoryEntry entry, bool isNewest, ClusterView view) =>
+    private static bool IsFolded(StoryEntry entry, bool isNewest, ObservedView view) =>
         entry.State == CheckState.Pass
         && (!isNewest || view.Now - entry.Story?.EndedAt >= FoldTime * view.Clock.Speed);
 
@@ -380,7 +380,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
         StoryText.VerdictOf(story) with { KeyHint = WaitKeys.Suggest(story, Context) };
 
     /// <summary>The story of a check, its verdict, and the next check.</summary>
-    private List<ToneText> WriteCheck(CheckRun run, ClusterView view, Size size)
+    private List<ToneText> WriteCheck(CheckRun run, ObservedView view, Size size)
     {
         var state = _fitter.Fit(StateOf(run, view), size.Height);
         state.AddRange(WriteAnswers(size.Height - state.Count));
@@ -401,7 +401,7 @@ internal sealed class StoryPanel(ConsoleApp app, Func<string, int, IReadOnlyList
 
     /// <summary>A verdict may take minutes, so a running check shows what it is waiting
     /// for.</summary>
-    private static VerdictLine StateOf(CheckRun run, ClusterView view)
+    private static VerdictLine StateOf(CheckRun run, ObservedView view)
     {
         var failure = CheckStory.FindFailure(run, view.Stories);
         var waitsForStep = run is { TimeLeft: null, Note: not null };

@@ -7,7 +7,7 @@ namespace MesosMock.Console.Commands;
 internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fitter)
 {
     /// <returns>Null if there is neither a test nor a debugger prompt.</returns>
-    public IReadOnlyList<ToneText>? Write(ClusterView view)
+    public IReadOnlyList<ToneText>? Write(ObservedView view)
     {
         if (view.Scheduler is { Prompt: not null } scheduler)
         {
@@ -33,7 +33,7 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
         return [.. lines.TakeLast(size.Height)];
     }
 
-    private List<ToneText> WriteTest(CheckRun run, ClusterView view)
+    private List<ToneText> WriteTest(CheckRun run, ObservedView view)
     {
         var footer = WriteFooter(run, view);
 
@@ -51,7 +51,7 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
         return [.. steps, .. rest, .. footer];
     }
 
-    private IEnumerable<ToneText> WriteStory(CheckRun run, ClusterView view, int height) =>
+    private IEnumerable<ToneText> WriteStory(CheckRun run, ObservedView view, int height) =>
         height > 0 && CheckStory.Of(run, view.Stories) is { } story
             ? StoryText.Choose(story, height).Steps
                 .Select(one => fitter.Fit(one.Step, one.FollowsGap))
@@ -59,7 +59,7 @@ internal sealed class TestPanel(ConsoleContext context, Size size, PanelLines fi
 
     /// <summary>The test panel's footer: the test's state and the key hints. They share one line
     /// while the test runs without a note.</summary>
-    private List<ToneText> WriteFooter(CheckRun run, ClusterView view)
+    private List<ToneText> WriteFooter(CheckRun run, ObservedView view)
     {
         var hint = context.Checks.Suggest();
         if (run is { IsOver: false, Note: null, Steps: [.., var last] })

@@ -13,7 +13,7 @@ internal sealed class VerdictList
     private readonly HashSet<StoryId> _exported = [];
     private StoryEntry[] _current = [];
     private List<StoryEntry> _earlier = [];
-    private ClusterView? _view;
+    private ObservedView? _view;
 
     /// <summary>All entries, the oldest first.</summary>
     public IReadOnlyList<StoryEntry> All { get; private set; } = [];
@@ -36,7 +36,7 @@ internal sealed class VerdictList
     /// <summary>Whether an export has the newest entry.</summary>
     public bool IsNewestExported => _current is [.., var newest] && IsExported(newest);
 
-    public void Update(ClusterView view, IReadOnlyList<CheckRun> runs)
+    public void Update(ObservedView view, IReadOnlyList<CheckRun> runs)
     {
         var entries = StoryEntry.ListAll(view, runs);
         var present = view.Stories.Select(story => story.Id).ToHashSet();

@@ -14,7 +14,7 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 
     /// <summary>The rows above all others: the requests that the master has refused, and the
     /// misspelt names of a process that has exited without a story.</summary>
-    public List<ToneText> FitRefusals(ClusterView view, Size size)
+    public List<ToneText> FitRefusals(ObservedView view, Size size)
     {
         var hasStories = view.StoriesByLastAction.Count > 0;
         var notes = FindNotes(view, RequestNoteKind.Refused);
@@ -45,7 +45,7 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 
     /// <summary>Fits the warnings into the panel. If the reasons why nothing launches are cut, the
     /// last row says where to read them.</summary>
-    public List<ToneText> Fit(ClusterView view, Size size)
+    public List<ToneText> Fit(ObservedView view, Size size)
     {
         if (size.Height <= 0)
         {
@@ -63,15 +63,15 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
         return lines;
     }
 
-    private static bool ShowsMisspeltFirst(ClusterView view) =>
+    private static bool ShowsMisspeltFirst(ObservedView view) =>
         view is { Scheduler.State: SchedulerState.Exited, StoriesByLastAction: [] };
 
-    private static IEnumerable<RequestNote> FindNotes(ClusterView view, RequestNoteKind kind) =>
+    private static IEnumerable<RequestNote> FindNotes(ObservedView view, RequestNoteKind kind) =>
         view.RequestNotes.Where(note => note.Kind == kind)
             .OrderByDescending(note => note.Symptom);
 
     /// <summary>Whether a framework's misspelt answer to offers causes a symptom.</summary>
-    private static bool IsExplained(ClusterView view, string? frameworkId, OfferSymptom symptom) =>
+    private static bool IsExplained(ObservedView view, string? frameworkId, OfferSymptom symptom) =>
         symptom != OfferSymptom.None
         && frameworkId is not null
         && view.FindFramework(new(frameworkId))?.StreamId is { } stream
@@ -95,10 +95,10 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
             : [.. cause.Wrap(width, fitter.Wrap), .. remedy.Wrap(width, fitter.Wrap)];
     }
 
-    private IEnumerable<ToneText> WriteNotes(ClusterView view, RequestNoteKind kind, int width) =>
+    private IEnumerable<ToneText> WriteNotes(ObservedView view, RequestNoteKind kind, int width) =>
         FindNotes(view, kind).Take(NotesMax).SelectMany(note => WriteNote(note, width));
 
-    private IEnumerable<ToneText> WriteLaunchReasons(ClusterView view, int width) =>
+    private IEnumerable<ToneText> WriteLaunchReasons(ObservedView view, int width) =>
         (view.OfferReport?.Warnings ?? [])
         .Where(note => !IsExplained(view, note.FrameworkId, note.Symptom))
         .SelectMany(note => new TextLine()
@@ -109,7 +109,7 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 
     /// <summary>A misspelt name comes first, since it may cause all the other warnings. A name of
     /// a newer Mesos comes last, and gives way to stories.</summary>
-    private IEnumerable<ToneText> WriteAll(ClusterView view, int width)
+    private IEnumerable<ToneText> WriteAll(ObservedView view, int width)
     {
         var misspelt =
             ShowsMisspeltFirst(view) ? [] : WriteNotes(view, RequestNoteKind.Misspelt, width);
@@ -120,7 +120,7 @@ internal sealed class WarningLines(ConsoleApp app, PanelLines fitter)
 
     /// <summary>Writes the warnings: why frameworks launch nothing, their worst lint finding and
     /// their overdue calls.</summary>
-    private IEnumerable<ToneText> WriteWarnings(ClusterView view, int width)
+    private IEnumerable<ToneText> WriteWarnings(ObservedView view, int width)
     {
         var ofEarlierId = RestartHints.WarnOfEarlierId(Context)?.Wrap(width, fitter.Wrap) ?? [];
         foreach (var line in ofEarlierId.Concat(WriteLaunchReasons(view, width)))

@@ -41,7 +41,7 @@ internal static class ActiveChangeText
     public static string LineOf(ActiveChange item, Instant now) =>
         item.Until is null ? TitleOf(item) : $"{TitleOf(item)}, {TimeLeft(item.Until, now)}";
 
-    public static string NoteOf(ActiveChange item, ClusterView? view) =>
+    public static string NoteOf(ActiveChange item, ObservedView? view) =>
         $"{item.Note}  {TimeLeft(item.Until, view?.Now ?? default)}".Trim();
 
     private static string TimeLeft(Instant? until, Instant now) =>

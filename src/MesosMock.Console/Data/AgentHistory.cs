@@ -19,7 +19,7 @@ internal sealed class AgentHistory
     private int _recordedSeconds;
 
     /// <summary>Records each agent's worst task state, at most once per second.</summary>
-    public void Watch(ClusterView view)
+    public void Watch(ObservedView view)
     {
         var elapsed = view.Now - _lastRecordedAt;
         var isSameSecond = elapsed >= TimeSpan.Zero && elapsed < TimeSpan.FromSeconds(1);
@@ -91,7 +91,7 @@ internal sealed class AgentHistory
 
     /// <summary>In a small cluster whose agents keep changing, the former ones must not take the
     /// place of those that run.</summary>
-    private static IEnumerable<AgentView> InOrderOfInterest(ClusterView view) =>
+    private static IEnumerable<AgentView> InOrderOfInterest(ObservedView view) =>
         view.Agents.Count >= AgentsMax
             ? view.AllAgents
             : view.Agents.Concat(view.AllAgents.Where(agent => !agent.IsRegistered).Reverse());
@@ -131,7 +131,7 @@ internal sealed class AgentHistory
     private static Tone SeverityOf(Tone tone) => tone == Tone.Away ? Tone.Text : tone;
 
     /// <summary>Records the agents on which a task failed since the last second.</summary>
-    private void UpdateFailedAgents(ClusterView view)
+    private void UpdateFailedAgents(ObservedView view)
     {
         _agentsWithFailure.Clear();
         foreach (var framework in view.Frameworks)

@@ -19,15 +19,15 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
 
     public static string TextOf(double amount) => amount < 1 ? $"{amount:0.##}" : $"{amount:0.#}";
 
-    public static AgentLoad OfCpus(AgentView agent, ClusterView? view) =>
+    public static AgentLoad OfCpus(AgentView agent, ObservedView? view) =>
         Of(agent, view, resources => resources.Cpus);
 
     /// <summary>An agent's memory usage, in gigabytes.</summary>
-    public static AgentLoad OfMemory(AgentView agent, ClusterView? view) =>
+    public static AgentLoad OfMemory(AgentView agent, ObservedView? view) =>
         Of(agent, view, resources => resources.Mem / 1024);
 
     /// <summary>The resources of an agent that are lost, or held by a shortage.</summary>
-    public static ResourcesView TakenOf(AgentView agent, ClusterView? view)
+    public static ResourcesView TakenOf(AgentView agent, ObservedView? view)
     {
         var lost = agent.Loss?.Resources ?? ResourcesView.Empty;
         if (view?.Shortage is not { } shortage || !agent.IsRegistered)
@@ -39,7 +39,7 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
     }
 
     /// <summary>Whether a loss or a shortage has taken any of an agent's resources.</summary>
-    public static bool IsShort(AgentView agent, ClusterView view) => !TakenOf(agent, view).IsEmpty;
+    public static bool IsShort(AgentView agent, ObservedView view) => !TakenOf(agent, view).IsEmpty;
 
     /// <summary>Adds the board's bar.</summary>
     public void WriteUse(TextLine line, int width)
@@ -72,7 +72,7 @@ internal sealed record AgentLoad(double Used, double Taken, double Total)
     }
 
     private static AgentLoad Of(
-        AgentView agent, ClusterView? view, Func<ResourcesView, double> amountOf)
+        AgentView agent, ObservedView? view, Func<ResourcesView, double> amountOf)
     {
         var lost = amountOf(agent.Loss?.Resources ?? ResourcesView.Empty);
         var taken = amountOf(TakenOf(agent, view));

@@ -2,14 +2,14 @@ namespace MesosMock.Console.Data;
 
 /// <summary>Active fault rules that target one kind of object.</summary>
 internal sealed class ArmedFaults<TRow>(
-    TargetKind kind, Func<FaultView, TRow, ClusterView, bool> isFor)
+    TargetKind kind, Func<FaultView, TRow, ObservedView, bool> isFor)
 {
     // The array is replaced, never modified, because background threads read it to filter large
     // lists.
     private FaultView[] _faults = [];
-    private ClusterView? _view;
+    private ObservedView? _view;
 
-    public void Update(ClusterView view)
+    public void Update(ObservedView view)
     {
         _view = view;
         _faults =

@@ -5,7 +5,7 @@ namespace MesosMock.Console.Data;
 /// <summary>The facts that the <c>d</c> key shows for agents, frameworks and offers.</summary>
 internal static class Descriptions
 {
-    public static (string Name, string Value)[] Of(AgentView agent, ClusterView view)
+    public static (string Name, string Value)[] Of(AgentView agent, ObservedView view)
     {
         var state = agent.Condition == AgentCondition.Well
             ? $"registered for {SpanText.Rough(view.Now - agent.RegisteredAt)}"
@@ -31,7 +31,7 @@ internal static class Descriptions
         ];
     }
 
-    public static (string Name, string Value)[] Of(FrameworkView framework, ClusterView view)
+    public static (string Name, string Value)[] Of(FrameworkView framework, ObservedView view)
     {
         var info = framework.Info;
         var roles = framework.Roles.Select(
@@ -52,7 +52,7 @@ internal static class Descriptions
         ];
     }
 
-    public static (string Name, string Value)[] Of(OfferRow row, ClusterView view)
+    public static (string Name, string Value)[] Of(OfferRow row, ObservedView view)
     {
         var offer = row.Offer;
         var agent = view.FindAgent(offer.AgentId);

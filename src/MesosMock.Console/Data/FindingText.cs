@@ -83,12 +83,12 @@ internal static class FindingText
     }
 
     /// <summary>The findings for all frameworks with this framework's name.</summary>
-    public static IEnumerable<Finding> About(FrameworkView framework, ClusterView view) =>
+    public static IEnumerable<Finding> About(FrameworkView framework, ObservedView view) =>
         view.Lint.Findings.Where(finding => IsSame(finding.Framework, framework.Info.Name));
 
     /// <summary>The findings about a task. One lint rule tracks a task's name across many
     /// IDs.</summary>
-    public static IEnumerable<Finding> About(TaskView task, ClusterView view)
+    public static IEnumerable<Finding> About(TaskView task, ObservedView view)
     {
         if (view.FindFramework(task.FrameworkId) is not { } framework)
         {

@@ -10,7 +10,7 @@ namespace MesosMock.Console.Data;
 /// <param name="window">The time to show.</param>
 /// <param name="pad">Cuts or fills a text to a width on the screen.</param>
 internal sealed class LanePicture(
-    ClusterView view, Timeline timeline, TimeWindow window, Func<string, int, string> pad)
+    ObservedView view, Timeline timeline, TimeWindow window, Func<string, int, string> pad)
 {
     /// <summary>The rows for the failures, the axis, a stream and one more.</summary>
     public const int HeightMin = 4;

@@ -4,7 +4,7 @@ internal static class MasterText
 {
     /// <summary>The leader's description for the header; empty while a single master
     /// leads.</summary>
-    public static ToneText DescribeLeader(ClusterView view)
+    public static ToneText DescribeLeader(ObservedView view)
     {
         var all = view.Master.All;
         var leader = all.FirstOrDefault(master => master.State == MasterState.Leading);

@@ -24,7 +24,7 @@ internal sealed class MessageDigest(ConsoleSources sources)
 
     /// <summary>A line for each of the last messages of frameworks, the newest last.</summary>
     public static IEnumerable<ToneText> WriteEach(
-        IEnumerable<TrafficRecord> records, ClusterView view, int count)
+        IEnumerable<TrafficRecord> records, ObservedView view, int count)
     {
         var labels = new ViewLabels(view);
         var rows = records.OrderBy(record => record.Time).Select(record => FindRow(record, view));
@@ -32,7 +32,7 @@ internal sealed class MessageDigest(ConsoleSources sources)
     }
 
     /// <returns>The lines, the newest last.</returns>
-    public IReadOnlyList<ToneText> Read(ClusterView view)
+    public IReadOnlyList<ToneText> Read(ObservedView view)
     {
         var isResting = _changedAt is { } time && sources.Time.GetElapsedTime(time) < Interval;
         if (isResting || sources.Traffic?.Read(_lastSequence) is not [.., var last] records)
@@ -63,7 +63,7 @@ internal sealed class MessageDigest(ConsoleSources sources)
 
     /// <returns>Null for a message that is not from or to a framework, and for a heartbeat that no
     /// fault has hit.</returns>
-    private static TrafficRow? FindRow(TrafficRecord record, ClusterView view)
+    private static TrafficRow? FindRow(TrafficRecord record, ObservedView view)
     {
         if (record.Message is TrafficMessage.ToScheduler { Event.Type: EventType.Heartbeat }
             && record.Interference is null)

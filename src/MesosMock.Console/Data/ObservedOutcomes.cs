@@ -6,7 +6,7 @@ namespace MesosMock.Console.Data;
 /// user ended do not count.</summary>
 internal sealed class ObservedOutcomes
 {
-    private ClusterView? _view;
+    private ObservedView? _view;
     private IReadOnlyList<KeyValuePair<TaskState, long>> _countsAtRatioChange = [];
     private TaskStateOptions? _ratios;
 
@@ -14,7 +14,7 @@ internal sealed class ObservedOutcomes
 
     /// <summary>Reads the task outcome counts, and restarts at 0 when the ratios have
     /// changed.</summary>
-    public void Watch(ClusterView view)
+    public void Watch(ObservedView view)
     {
         if (_ratios != view.Ratios)
         {

@@ -45,7 +45,7 @@ internal static partial class OutputLines
         : line.In(Tone.Dim).Add(JournalTrail.TimeOf(output.At.Time), TimeFormat);
 
     /// <summary>The newest lines with a task's id, or with its name if that is its own.</summary>
-    public static IEnumerable<string> Naming(TaskView task, ClusterView view)
+    public static IEnumerable<string> Naming(TaskView task, ObservedView view)
     {
         var name = task.Info.Name;
         var others = view.FindFramework(task.FrameworkId)?.Tasks ?? default;

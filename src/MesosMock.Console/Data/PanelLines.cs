@@ -56,7 +56,7 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
 
     private string[] LongTasks => field ??= FindLong(Tasks);
 
-    public PanelLines WithNamesOf(ClusterView view)
+    public PanelLines WithNamesOf(ObservedView view)
     {
         var frameworks =
             view.Frameworks.Concat(view.UnrecoveredFrameworks).Concat(view.CompletedFrameworks);

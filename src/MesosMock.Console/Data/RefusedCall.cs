@@ -22,7 +22,7 @@ internal static class RefusedCall
 
     /// <summary>The framework that sent a refused call, found by stream ID or framework ID; if none
     /// matches, the name or the ID in the body.</summary>
-    public static string? SenderOf(TrafficRecord record, ClusterView view)
+    public static string? SenderOf(TrafficRecord record, ObservedView view)
     {
         var sketch = CallSketch.Of(record.Body.Span);
         var id = sketch.FrameworkId;

@@ -38,7 +38,7 @@ internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
         : Title;
 
     /// <summary>The entries of a cluster, the oldest first.</summary>
-    public static StoryEntry[] ListAll(ClusterView view, IReadOnlyList<CheckRun> runs)
+    public static StoryEntry[] ListAll(ObservedView view, IReadOnlyList<CheckRun> runs)
     {
         var own = view.StoriesByLastAction
             .Where(story => !runs.Any(run => run.Owns(story.Sequence)))
@@ -52,7 +52,7 @@ internal sealed record StoryEntry(ActionStory? Story, CheckRun? Run)
     }
 
     /// <summary>The same with the steps of all its stories, which takes long to work out.</summary>
-    public StoryEntry WithSteps(ClusterView view) =>
+    public StoryEntry WithSteps(ObservedView view) =>
         Run is not null && CheckStory.Of(Run, view.Stories) is { } all
             ? this with { Told = all }
             : this;

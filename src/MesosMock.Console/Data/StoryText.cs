@@ -63,7 +63,7 @@ internal static class StoryText
 
     /// <summary>The outcome with all that the line of the verdict leaves out; null if that is
     /// nothing.</summary>
-    public static ToneText? DetailsOf(ActionStory story, ClusterView view)
+    public static ToneText? DetailsOf(ActionStory story, ObservedView view)
     {
         var overlaps = StoryOverlaps.Describe(story, view) is { } others
             ? $"; overlaps with {others}"

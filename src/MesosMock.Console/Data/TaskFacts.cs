@@ -4,7 +4,7 @@ namespace MesosMock.Console.Data;
 internal static class TaskFacts
 {
     public static IReadOnlyList<(string Label, string Value)[]> RowsOf(
-        TaskView task, ClusterView? view) =>
+        TaskView task, ObservedView? view) =>
     [
         [
             ("framework", DescribeFramework(task, view)),
@@ -14,7 +14,7 @@ internal static class TaskFacts
     ];
 
     /// <summary>An overdue call of the framework that the task waits for; null for none.</summary>
-    public static FrameworkWait? FindWait(TaskView task, ClusterView view) =>
+    public static FrameworkWait? FindWait(TaskView task, ObservedView view) =>
         view.FindWait(task.FrameworkId, task.Id) is { } wait && view.IsLong(wait) ? wait : null;
 
     public static (string Label, string Value)[] ProcessOf(TaskView task)
@@ -33,7 +33,7 @@ internal static class TaskFacts
         return [("process", text)];
     }
 
-    private static string DescribeFramework(TaskView task, ClusterView? view)
+    private static string DescribeFramework(TaskView task, ObservedView? view)
     {
         var id = ShortNames.Of(task.FrameworkId.Value);
         var name = view?.FindFrameworkName(task.FrameworkId);

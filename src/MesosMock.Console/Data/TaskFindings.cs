@@ -18,7 +18,7 @@ internal sealed class TaskFindings(LintView lint)
     public LintView Lint => lint;
 
     /// <summary>The findings about a task that are not ignored, the worst first.</summary>
-    public Finding[] Of(TaskView task, ClusterView? view)
+    public Finding[] Of(TaskView task, ObservedView? view)
     {
         var mayHaveFindings = MayBeSubject(task.Id.Value) || MayBeSubject(task.Info.Name);
         if (view is null || !mayHaveFindings)
@@ -29,7 +29,7 @@ internal sealed class TaskFindings(LintView lint)
         return [.. FindingText.About(task, view).Where(finding => !finding.IsIgnored)];
     }
 
-    public void WriteMark(TaskView task, ClusterView? view, TextLine line)
+    public void WriteMark(TaskView task, ObservedView? view, TextLine line)
     {
         if (Of(task, view) is [var worst, ..])
         {

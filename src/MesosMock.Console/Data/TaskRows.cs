@@ -17,12 +17,12 @@ internal sealed class TaskRows(TimeProvider time)
     /// <summary>The key of a task. Task IDs are only unique within a framework.</summary>
     public static TargetKey KeyOf(TaskView task) => new(task.Id.Value, task.FrameworkId.Value);
 
-    public static IEnumerable<TaskView> AllOf(ClusterView view) =>
+    public static IEnumerable<TaskView> AllOf(ObservedView view) =>
         view.Frameworks.SelectMany(framework => framework.Tasks.Concat(framework.UnreachableTasks));
 
     /// <summary>The current version of a task; the given version if the master has forgotten the
     /// task.</summary>
-    public static TaskView FindNewest(TaskView task, ClusterView view)
+    public static TaskView FindNewest(TaskView task, ObservedView view)
     {
         var onAgent = view.FindAgent(task.AgentId)?.Tasks ?? default;
         var completed = view.FindFramework(task.FrameworkId)?.CompletedTasks ?? default;
@@ -63,7 +63,7 @@ internal sealed class TaskRows(TimeProvider time)
     }
 
     /// <summary>The tasks; the same list object if nothing has changed.</summary>
-    public IReadOnlyList<TaskView> Of(ClusterView view, bool withEnded)
+    public IReadOnlyList<TaskView> Of(ObservedView view, bool withEnded)
     {
         var now = time.GetElapsedTime(_start);
         Dictionary<FrameworkId, FrameworkTasks> frameworks = new(view.Frameworks.Count);
@@ -122,7 +122,7 @@ internal sealed class FrameworkTasks
 
     /// <summary>Updates the task list from a new snapshot of the framework; returns whether it may
     /// have changed.</summary>
-    public bool Update(FrameworkView framework, ClusterView view, bool withEnded, TimeSpan now)
+    public bool Update(FrameworkView framework, ObservedView view, bool withEnded, TimeSpan now)
     {
         var isLeaveDue = _nextLeave is { } leave && now >= leave;
         if (framework == _framework && withEnded == _withEnded && !isLeaveDue)
@@ -139,7 +139,7 @@ internal sealed class FrameworkTasks
 
     /// <summary>Finds the recently ended tasks and when they leave the list. Lists the
     /// other ended tasks if requested.</summary>
-    private void UpdateEnded(FrameworkView framework, ClusterView view, TimeSpan now)
+    private void UpdateEnded(FrameworkView framework, ObservedView view, TimeSpan now)
     {
         List<TaskView> ended = [];
         Dictionary<TaskView, TimeSpan> leaveAt = [];
@@ -179,7 +179,7 @@ internal sealed class FrameworkTasks
 
     /// <summary>Real time since a task ended, capped at how long an ended task stays
     /// in the list.</summary>
-    private static TimeSpan AgeOf(TaskView task, ClusterView view)
+    private static TimeSpan AgeOf(TaskView task, ObservedView view)
     {
         if (task.Statuses.Count == 0)
         {

@@ -56,7 +56,7 @@ internal static class TaskStateText
         line.In(ToneOf(state)).Add(MarkOf(state)).Add(WordOf(state));
 
     /// <summary>Writes a task's state, and why it may not hold.</summary>
-    public static void WriteState(TaskView task, ClusterView? view, TextLine line)
+    public static void WriteState(TaskView task, ObservedView? view, TextLine line)
     {
         if (view is not null && UnconfirmedTasks.Explain(task, view) is { } doubt)
         {

@@ -12,7 +12,7 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
     private const int PauseFactor = 100;
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
-    private ClusterView? _view;
+    private ObservedView? _view;
     private bool _isPending;
     private long _requestedAt;
     private long _receivedAt;
@@ -24,7 +24,7 @@ internal sealed class ViewFeed(IClusterConsole cluster, TimeProvider time)
         !_isPending && time.GetElapsedTime(_requestedAt) + span < _pause;
 
     /// <summary>Returns the new snapshot; null if none has arrived.</summary>
-    public ClusterView? Take() => Interlocked.Exchange(ref _view, null);
+    public ObservedView? Take() => Interlocked.Exchange(ref _view, null);
 
     public void Rest(TimeSpan cost)
     {

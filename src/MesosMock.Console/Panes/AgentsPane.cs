@@ -94,7 +94,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
     }
 
-    public override void Watch(ClusterView view)
+    public override void Watch(ObservedView view)
     {
         // In large clusters the agents' history is recorded only while the Agents pane shows its
         // map.
@@ -117,7 +117,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
         }
     }
 
-    protected override IReadOnlyList<AgentView> RowsOf(ClusterView view)
+    protected override IReadOnlyList<AgentView> RowsOf(ObservedView view)
     {
         _faults.Update(view);
         return view.ListedAgents;
@@ -125,7 +125,7 @@ internal sealed class AgentsPane : TablePane<AgentView>
 
     protected override string IdOf(AgentView row) => row.Id.Value;
 
-    protected override void Explain(AgentView row, ClusterView view, ConsoleContext context) =>
+    protected override void Explain(AgentView row, ObservedView view, ConsoleContext context) =>
         Explanations.OfAgent(row, view, context);
 
     protected override bool WriteDetail(AgentView row, int index, TextLine line)

@@ -56,7 +56,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         }
     }
 
-    protected override IReadOnlyList<FrameworkView> RowsOf(ClusterView view)
+    protected override IReadOnlyList<FrameworkView> RowsOf(ObservedView view)
     {
         _faults.Update(view);
         _unknownTaskCounts = view.UnknownTasks.CountBy(task => task.FrameworkId).ToDictionary();
@@ -65,7 +65,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
 
     protected override string IdOf(FrameworkView row) => row.Id.Value;
 
-    protected override void Explain(FrameworkView row, ClusterView view, ConsoleContext context) =>
+    protected override void Explain(FrameworkView row, ObservedView view, ConsoleContext context) =>
         Explanations.OfFramework(row, view, context);
 
     protected override bool WriteDetail(FrameworkView row, int index, TextLine line)
@@ -137,7 +137,7 @@ internal sealed class FrameworksPane : TablePane<FrameworkView>
         context.Goto("tasks /" + string.Join(' ', words.Select(word => column + word)));
     }
 
-    private bool WriteFindings(FrameworkView framework, ClusterView view, TextLine line)
+    private bool WriteFindings(FrameworkView framework, ObservedView view, TextLine line)
     {
         var findings = FindingText.About(framework, view).ToArray();
         if (findings.Length == 0)

@@ -51,7 +51,7 @@ internal sealed class LintPane(TimelinePane timeline)
 
     private bool HasFilter => !string.IsNullOrEmpty(Filter);
 
-    public override void Watch(ClusterView view) => _hasFinding = view.Lint.Findings.Count > 0;
+    public override void Watch(ObservedView view) => _hasFinding = view.Lint.Findings.Count > 0;
 
     public override void WriteNote(TextLine line)
     {
@@ -86,7 +86,7 @@ internal sealed class LintPane(TimelinePane timeline)
 
     /// <summary>One row for each lint rule and framework; with a search text, all
     /// findings.</summary>
-    protected override IReadOnlyList<Finding> RowsOf(ClusterView view)
+    protected override IReadOnlyList<Finding> RowsOf(ObservedView view)
     {
         var findings = view.Lint.Findings;
         if (!ReferenceEquals(_folded.Lint, view.Lint))

@@ -66,7 +66,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
     private Instant Now => View?.Now ?? default;
 
     /// <summary>An offer that ends would take the cursor down into the history.</summary>
-    public override void Update(ClusterView view)
+    public override void Update(ObservedView view)
     {
         var followsAgent = Model.TrySelected(out var before)
             && (before.End is null || KeyOf(before) == _waitsOn);
@@ -114,7 +114,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
     public override void FitDetail(int width, Func<string, int, IReadOnlyList<string>> wrap) =>
         _wrap = text => text.Wrap(width, wrap);
 
-    protected override IReadOnlyList<OfferRow> RowsOf(ClusterView view)
+    protected override IReadOnlyList<OfferRow> RowsOf(ObservedView view)
     {
         var ended = view.OfferReport?.Ended ?? [];
         var outstanding = view.Agents.SelectMany(agent => agent.Offers);
@@ -176,7 +176,7 @@ internal sealed class OffersPane : TablePane<OfferRow>
 
     protected override string IdOf(OfferRow row) => row.Offer.Id.Value;
 
-    protected override void Explain(OfferRow row, ClusterView view, ConsoleContext context) =>
+    protected override void Explain(OfferRow row, ObservedView view, ConsoleContext context) =>
         Explanations.OfOffer(row, view, context);
 
     protected override bool WriteDetail(OfferRow row, int index, TextLine line)

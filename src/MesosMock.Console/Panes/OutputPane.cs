@@ -65,7 +65,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
             ? $"{oldest.Number - 1:N0} older lines are not kept"
             : "";
 
-    public override void Watch(ClusterView view) => _hasProcess = view.Scheduler is not null;
+    public override void Watch(ObservedView view) => _hasProcess = view.Scheduler is not null;
 
     public override void FitRows(int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
@@ -111,7 +111,7 @@ internal sealed class OutputPane() : TablePane<OutputRow>('0', "Output", targets
         }
     }
 
-    protected override IReadOnlyList<OutputRow> RowsOf(ClusterView view)
+    protected override IReadOnlyList<OutputRow> RowsOf(ObservedView view)
     {
         var newest = view.Scheduler?.Output ?? [];
         var ofStory = view.Stories.FirstOrDefault(story => story.Id == _opened)?.Excerpt?.Output;

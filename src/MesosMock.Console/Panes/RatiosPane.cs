@@ -58,7 +58,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
 
     protected override Placeholder EmptyText => new(NoDataText);
 
-    public override void Watch(ClusterView view) => _seen.Watch(view);
+    public override void Watch(ObservedView view) => _seen.Watch(view);
 
     /// <summary>A digit opens a pane, so the frame says how to type a value.</summary>
     public override void WriteNote(TextLine line)
@@ -106,7 +106,7 @@ internal sealed class RatiosPane : TablePane<RatioRow>
         }
     }
 
-    protected override IReadOnlyList<RatioRow> RowsOf(ClusterView view)
+    protected override IReadOnlyList<RatioRow> RowsOf(ObservedView view)
     {
         _values.Update(view);
         _rows = HasFocus() ? [.. RatioRow.All] : [.. RatioRow.All.OrderBy(RankBesideBoard)];

@@ -12,7 +12,7 @@ internal sealed class TaskFollower
     /// to stay.</summary>
     /// <param name="selected">The selected task before this snapshot; null for none.</param>
     /// <param name="view">The new snapshot.</param>
-    public TaskView? Follow(TaskView? selected, ClusterView view)
+    public TaskView? Follow(TaskView? selected, ObservedView view)
     {
         if (selected is null)
         {
@@ -42,7 +42,7 @@ internal sealed class TaskFollower
         !task.State.IsTerminal() && task.State != TaskState.Unreachable;
 
     /// <summary>Finds a later live task of the same replica.</summary>
-    private static TaskView? FindReplacement(TaskView ended, ClusterView view) =>
+    private static TaskView? FindReplacement(TaskView ended, ObservedView view) =>
         (view.FindFramework(ended.FrameworkId)?.Tasks ?? default).FirstOrDefault(task =>
             task.Replica == ended.Replica && task.LaunchedAt > ended.LaunchedAt && IsAlive(task));
 }

@@ -16,7 +16,7 @@ internal sealed class TasksPane : TablePane<TaskView>
     private TaskFindings _findings = new(LintView.Off);
     private bool _withEnded;
     private int _unlistedCount;
-    private (ClusterView? View, string Filter, Placeholder Text) _unmatched = (null, "", new(""));
+    private (ObservedView? View, string Filter, Placeholder Text) _unmatched = (null, "", new(""));
 
     public TasksPane(ConsoleSources sources)
         : base('4', "Tasks", TargetKind.Task)
@@ -115,7 +115,7 @@ internal sealed class TasksPane : TablePane<TaskView>
 
     public override TaskView? SelectedTask => Model.TrySelected(out var row) ? row : null;
 
-    public override void Update(ClusterView view)
+    public override void Update(ObservedView view)
     {
         var selected = SelectedTask;
         base.Update(view);
@@ -137,7 +137,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         }
     }
 
-    protected override IReadOnlyList<TaskView> RowsOf(ClusterView view)
+    protected override IReadOnlyList<TaskView> RowsOf(ObservedView view)
     {
         _faults.Update(view);
         _unlistedCount =
@@ -160,7 +160,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         }
     }
 
-    protected override void Explain(TaskView row, ClusterView view, ConsoleContext context) =>
+    protected override void Explain(TaskView row, ObservedView view, ConsoleContext context) =>
         TaskDescription.Open(row, view, context);
 
     protected override TaskView FindNewest(TaskView row) =>
@@ -332,7 +332,7 @@ internal sealed class TasksPane : TablePane<TaskView>
         context.Notify(_withEnded ? "ended tasks are shown, too" : "ended tasks are hidden");
     }
 
-    private static void ShowFindings(TaskView row, ClusterView view, ConsoleContext context)
+    private static void ShowFindings(TaskView row, ObservedView view, ConsoleContext context)
     {
         if (FindingText.About(row, view).ToArray() is { Length: > 0 } findings)
         {

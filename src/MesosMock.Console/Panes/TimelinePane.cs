@@ -41,7 +41,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private StoryId? _openedLast;
 
     private IReadOnlyList<ToneText> _picture = [];
-    private (ClusterView? View, Size Room, TimeWindow Window, Instant? Cursor) _pictureMadeFor;
+    private (ObservedView? View, Size Room, TimeWindow Window, Instant? Cursor) _pictureMadeFor;
 
     // Collects the journal entries that arrive while the timeline is paused.
     private readonly TimelineFeed _unshownFeed = new(RowsMax);
@@ -119,7 +119,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
     private IReadOnlyList<OutputLine> Output =>
         _feed.IsBesideOutput && View?.Scheduler is { } scheduler ? scheduler.Output : [];
 
-    public override void Watch(ClusterView view)
+    public override void Watch(ObservedView view)
     {
         if (sources.Journal is { } journal && journal.Last < _lastShownSequence)
         {
@@ -206,7 +206,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
         return true;
     }
 
-    protected override IReadOnlyList<TimelineRow> RowsOf(ClusterView view) => ReadNew();
+    protected override IReadOnlyList<TimelineRow> RowsOf(ObservedView view) => ReadNew();
 
     private void SelectStartOf(ActionStory story)
     {
@@ -220,7 +220,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     /// <returns>Null unless the cursor is still where the user has opened a story, or on one of
     /// that story's lines.</returns>
-    private ActionStory? FindOpened(TimelineRow? selected, ClusterView view)
+    private ActionStory? FindOpened(TimelineRow? selected, ObservedView view)
     {
         if (_opened is var (number, row)
             && view.Stories.FirstOrDefault(story => story.Sequence == number) is { } opened
@@ -239,7 +239,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
     /// <summary>The picture shows the present while the list follows, and else the time around the
     /// cursor.</summary>
-    private TimeWindow ChooseWindow(TimelineRow? selected, ClusterView view) =>
+    private TimeWindow ChooseWindow(TimelineRow? selected, ObservedView view) =>
         selected is null || Model.IsAtEnd
             ? TimeWindow.Recent(view)
             : TimeWindow.Around(selected.Entry.Time, view);

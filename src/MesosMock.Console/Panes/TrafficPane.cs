@@ -98,7 +98,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         ? traffic.Totals.Messages - _messageCountAtLastRead
         : 0;
 
-    public override void Watch(ClusterView view) => _meter.Update();
+    public override void Watch(ObservedView view) => _meter.Update();
 
     public override IEnumerable<KeyBinding> CreateGlobalBindings(PaneDeck deck) =>
     [
@@ -130,7 +130,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
         ShowAgain();
     }
 
-    protected override IReadOnlyList<TrafficRow> RowsOf(ClusterView view)
+    protected override IReadOnlyList<TrafficRow> RowsOf(ObservedView view)
     {
         _heldCount = view.HeldMessages.Count;
         _messageCountAtLastRead = sources.Traffic?.Totals.Messages ?? 0;
@@ -395,7 +395,7 @@ internal sealed class TrafficPane(ConsoleSources sources)
 
     /// <summary>Most messages have only ids. A snapshot has the names, unless it is older than the
     /// launch, or the master has forgotten the task.</summary>
-    private void NameTasks(List<TrafficRow> rows, ClusterView view)
+    private void NameTasks(List<TrafficRow> rows, ObservedView view)
     {
         var ids = rows.SelectMany(row => row.TaskIds.Take(DescribedMax)).ToHashSet();
         var listed = new ViewLabels(view).FindAll(ids);

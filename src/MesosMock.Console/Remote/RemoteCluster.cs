@@ -33,8 +33,8 @@ internal sealed class RemoteCluster
     private readonly RemoteJournal _journal = new();
     private readonly RemoteTraffic _traffic = new();
     private readonly TimeProvider _time;
-    private readonly List<Action<ClusterView>> _waiting = [];
-    private ClusterView? _view;
+    private readonly List<Action<ObservedView>> _waiting = [];
+    private ObservedView? _view;
     private Task _lastCall = Task.CompletedTask;
     private Task _run = Task.CompletedTask;
     private string _mockRun = "";
@@ -72,7 +72,7 @@ internal sealed class RemoteCluster
     public ICheckRunner Checks => _checks;
 
     /// <summary>The newest snapshot; null before the first.</summary>
-    public ClusterView? Newest => Volatile.Read(ref _view);
+    public ObservedView? Newest => Volatile.Read(ref _view);
 
     public string? Described
     {
@@ -82,7 +82,7 @@ internal sealed class RemoteCluster
 
     public void Start() => _run = Task.Run(RunAsync);
 
-    public void TakeView(Action<ClusterView> take)
+    public void TakeView(Action<ObservedView> take)
     {
         lock (_lock)
         {

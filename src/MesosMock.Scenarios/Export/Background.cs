@@ -4,7 +4,7 @@ namespace MesosMock.Scenarios.Export;
 /// for an hour. It overlaps with the story, but its past is no part of the story.</summary>
 /// <param name="story">The exported story.</param>
 /// <param name="view">The cluster.</param>
-internal sealed class Background(ActionStory story, ClusterView view)
+internal sealed class Background(ActionStory story, ObservedView view)
 {
     /// <summary>Whether a story is that of a ratio, a rule, or a fault that has fired again.
     /// </summary>

@@ -63,7 +63,7 @@ internal static class ChangedKeys
     /// <summary>The non-default settings of a running cluster. Its live options are newer than its
     /// configuration after a reload, and hold the ACLs' text instead of their file name.</summary>
     public static List<KeyValuePair<string, string>> OfRunningCluster(
-        ClusterView view, ClusterOptions options)
+        ObservedView view, ClusterOptions options)
     {
         var usual = new ClusterOptions();
         var ignoredRules = options.ChangedKeys is null ? FindIgnoredRules(view.Lint) : [];

@@ -8,9 +8,9 @@ internal static class ClusterTables
 
     private const string DesignPrefix = $"{FrameworkDesign.Table}.";
 
-    public static IEnumerable<string> LinesOf(ClusterView view) => LinesOf(view, view.Options);
+    public static IEnumerable<string> LinesOf(ObservedView view) => LinesOf(view, view.Options);
 
-    public static IEnumerable<string> LinesOf(ClusterView view, ClusterOptions options)
+    public static IEnumerable<string> LinesOf(ObservedView view, ClusterOptions options)
     {
         var hasUsualAgents = HasUsualAgents(options);
         var keys = ChangedKeys.OfRunningCluster(view, options);

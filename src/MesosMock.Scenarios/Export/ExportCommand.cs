@@ -40,7 +40,7 @@ internal static class ExportCommand
     }
 
     /// <summary>The sentences that say what the user must add to the command or the file.</summary>
-    public static List<string> NotesOf(ClusterView view, string? framework)
+    public static List<string> NotesOf(ObservedView view, string? framework)
     {
         List<string> notes = [.. view.Options.Rerun?.Notes ?? []];
         if (view.Scheduler is null or { IsWithheld: true })
@@ -67,7 +67,7 @@ internal static class ExportCommand
         source.Path is ['-', ..] or TalkScript.BuiltIn ? $"./{source.Path}" : source.Path;
 
     /// <summary>The options of a mock that does not send them.</summary>
-    private static List<string> InferOptions(ClusterView view)
+    private static List<string> InferOptions(ObservedView view)
     {
         List<string> words = view.Options.RunsTasks ? ["--run-tasks"] : [];
         if (view.Options.IgnoresImages)

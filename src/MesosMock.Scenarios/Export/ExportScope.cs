@@ -30,14 +30,14 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 
     /// <param name="marked">The numbers of the exported actions; empty for all.</param>
     /// <param name="view">The cluster.</param>
-    public static ExportScope Of(IReadOnlySet<long> marked, ClusterView view)
+    public static ExportScope Of(IReadOnlySet<long> marked, ObservedView view)
     {
         var scope = new ExportScope(marked, Stories: []);
         var stories = view.Stories.Where(story => scope.Includes(story.Sequence));
         return scope with { Tested = TestedChoice.Of(view, [.. stories]) };
     }
 
-    public static ExportScope Of(ActionStory story, ClusterView view)
+    public static ExportScope Of(ActionStory story, ObservedView view)
     {
         var background = new Background(story, view);
         var overlapping = StoryChoice.WithOverlapping(story, view);
@@ -71,7 +71,7 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 
     /// <summary>The replicas that the export is about; without a chosen story, those that any
     /// exported story misses.</summary>
-    public IReadOnlySet<int> FindBlamedReplicas(ClusterView view)
+    public IReadOnlySet<int> FindBlamedReplicas(ObservedView view)
     {
         var missing = from story in view.Stories
                       where Includes(story.Sequence)
@@ -149,7 +149,7 @@ internal sealed record ExportScope(IReadOnlySet<long> Actions, IReadOnlyList<Act
 
     /// <summary>Counts the earlier actions' stories that the export omits. Reproducing the bug may
     /// still need them.</summary>
-    public int CountEarlierLeftOut(ClusterView view) =>
+    public int CountEarlierLeftOut(ObservedView view) =>
         view.Stories.Count(story => story.Source != StorySource.Configuration
             && IsPreparation(story.Sequence)
             && !Includes(story.Sequence));

@@ -13,7 +13,7 @@ internal sealed class LastingNames
     // This marker replaces its variable until the braces in users' texts are doubled.
     private readonly string _frameworkMarker = $"{Guid.NewGuid():N}";
     private readonly AgentsByTasks _agents;
-    private readonly ClusterView _view;
+    private readonly ObservedView _view;
     private readonly StartState _start;
     private readonly FrameworkView[] _frameworks;
     private readonly Instant _firstActionAt;
@@ -28,7 +28,7 @@ internal sealed class LastingNames
     /// <param name="exported">The actions that become steps, the oldest first.</param>
     /// <param name="agents">Chooses the tasks that stand for agents.</param>
     public LastingNames(
-        ClusterView view,
+        ObservedView view,
         StartState start,
         IReadOnlyList<DoneAction> exported,
         AgentsByTasks agents)

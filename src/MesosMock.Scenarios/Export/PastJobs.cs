@@ -19,7 +19,7 @@ internal sealed class PastJobs
     private readonly ILookup<string, TaskView> _byPattern;
     private readonly List<TaskView> _tasks;
 
-    public PastJobs(ClusterView view, StartState start)
+    public PastJobs(ObservedView view, StartState start)
     {
         _areReal = view.Options.RunsTasks;
         _start = start;

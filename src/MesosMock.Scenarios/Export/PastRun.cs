@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>The mock's history: the actions and their results.</summary>
 internal sealed class PastRun
 {
-    public PastRun(ClusterView view)
+    public PastRun(ObservedView view)
     {
         Actions = [.. view.ActionLog.Actions.Select(Read).OfType<DoneAction>()];
         Warning = view.ActionLog.IsComplete
@@ -52,7 +52,7 @@ internal sealed class PastRun
 
     /// <summary>Whether the framework's process has exited with 0 after tasks have finished.
     /// </summary>
-    public static bool IsFinishedJob(ClusterView view) => view.Scheduler?.ExitCode == 0
+    public static bool IsFinishedJob(ObservedView view) => view.Scheduler?.ExitCode == 0
         && view.Frameworks.Concat(view.CompletedFrameworks).SelectMany(AllTasksOf)
             .Any(task => task.State == Protocol.V1.TaskState.Finished);
 

@@ -14,14 +14,14 @@ internal sealed class RepeatedFailures
     // The time for a step to hit a task before it runs, also on a busy machine.
     private static readonly TimeSpan StagingMin = TimeSpan.FromSeconds(3);
 
-    private readonly ClusterView _view;
+    private readonly ObservedView _view;
     private readonly StartState _start;
     private readonly PastRun _run;
     private readonly bool _isWholeRun;
     private readonly List<DoneAction> _actions = [];
     private readonly HashSet<long> _replaced = [];
 
-    public RepeatedFailures(ExportScope scope, StartState start, PastRun run, ClusterView view)
+    public RepeatedFailures(ExportScope scope, StartState start, PastRun run, ObservedView view)
     {
         _view = view;
         _start = start;

@@ -14,7 +14,7 @@ internal static class RepeatedStops
     /// <param name="framework">The name of the tested framework; null without one.</param>
     /// <param name="view">The cluster.</param>
     public static IEnumerable<DoneAction> Find(
-        List<DoneAction> exported, ExportScope scope, string? framework, ClusterView view)
+        List<DoneAction> exported, ExportScope scope, string? framework, ObservedView view)
     {
         if (exported.Find(action => !scope.IsPreparation(action.Entry.Sequence)) is not { } first)
         {
@@ -34,7 +34,7 @@ internal static class RepeatedStops
     /// <summary>Gives the step before a stop the problem until then, and the stop what followed.
     /// So a restart that mends a lasting problem cannot hide it.</summary>
     public static void SplitStory(
-        WrittenStep before, WrittenStep restart, ManualStop stop, ClusterView view)
+        WrittenStep before, WrittenStep restart, ManualStop stop, ObservedView view)
     {
         if (before.Story is not { } story || story.EndedAt < stop.Time)
         {
@@ -62,7 +62,7 @@ internal static class RepeatedStops
     /// bug that needs the restart amid the recovery. That is right only if the restart has ended
     /// the problem. A framework that stood in a debugger has not shown that it can end it.
     /// </summary>
-    private static LastingProblem? FindMended(ActionStory story, ManualStop stop, ClusterView view)
+    private static LastingProblem? FindMended(ActionStory story, ManualStop stop, ObservedView view)
     {
         if (stop.OpenProblem is not { } problem)
         {

@@ -10,7 +10,7 @@ internal static class Repetitions
 
     /// <returns>The stories of the same failure on any app, the oldest first; empty if the story's
     /// own failure may be enough.</returns>
-    public static List<ActionStory> Find(ActionStory story, TestedChoice tested, ClusterView view)
+    public static List<ActionStory> Find(ActionStory story, TestedChoice tested, ObservedView view)
     {
         if (story.Failure is null || !StoryChoice.HasGoneWrong(story))
         {

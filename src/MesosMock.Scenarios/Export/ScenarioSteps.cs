@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Export;
 /// <summary>Writes the steps of an exported scenario: its actions, and the assertions around them.
 /// </summary>
 internal sealed class ScenarioSteps(
-    StepList steps, SeenBugs bugs, RepeatedFailures repeated, StartState start, ClusterView view)
+    StepList steps, SeenBugs bugs, RepeatedFailures repeated, StartState start, ObservedView view)
 {
     private const string StartWithin = "60s";
     private const string RelaunchWithin = "2m";
@@ -78,7 +78,7 @@ internal sealed class ScenarioSteps(
 
     /// <summary>The scenario step that submits work as the exported run did; none without
     /// <c>--work</c>.</summary>
-    public static string[] WorkStepOf(ClusterView view) =>
+    public static string[] WorkStepOf(ObservedView view) =>
         view.FrameworkFlags?.Work is null ? [] : [Table(("after", "1s"), ("do", Step.Work))];
 
     public IEnumerable<string> Write() => WriteOpening().Concat(WriteActions());

@@ -55,7 +55,7 @@ internal static class ScenarioWriter
 
     /// <summary>The scenario file's seed line. TOML integers are signed, so the seed's highest bit
     /// is dropped.</summary>
-    public static string SeedLineOf(ClusterView view) =>
+    public static string SeedLineOf(ObservedView view) =>
         $"seed = {view.Options.Seed & long.MaxValue}";
 
     /// <summary>The line that names the framework under test; none for null.</summary>
@@ -65,7 +65,7 @@ internal static class ScenarioWriter
     public static string Comment(string text) => $"# {Visible(text)}";
 
     /// <summary>How much real time the seed needs to repeat a failure; zero for none.</summary>
-    public static TimeSpan TimeUntil(StoryHit? hit, ClusterView view) =>
+    public static TimeSpan TimeUntil(StoryHit? hit, ObservedView view) =>
         hit is null ? TimeSpan.Zero : (hit.Time - view.StartedAt) / view.Options.Speed;
 
     /// <summary>A single-line TOML string with no invisible characters.</summary>
@@ -183,7 +183,7 @@ internal static class ScenarioWriter
 
     /// <summary>The real time until the last step. A job comes as late as it did in the run.
     /// </summary>
-    private static TimeSpan EstimateSteps(StepList steps, StartState start, ClusterView view)
+    private static TimeSpan EstimateSteps(StepList steps, StartState start, ObservedView view)
     {
         var written = steps.Steps.Where(step => step.Line is not null).ToList();
         var untilFirst = start.JobsBefore > 0 && written is [var first, ..]
@@ -199,7 +199,7 @@ internal static class ScenarioWriter
     /// <summary>What the scenario leaves out of the run: for its title, and as a sentence.
     /// </summary>
     private static IEnumerable<(string Suffix, string Note)> FindOmissions(
-        ExportScope scope, StepList steps, ClusterView view)
+        ExportScope scope, StepList steps, ObservedView view)
     {
         var leftOut = scope.CountEarlierLeftOut(view);
         List<string> earlier = leftOut > 0 ? [Counts.Of(leftOut, "earlier action")] : [];
@@ -251,7 +251,7 @@ internal static class ScenarioWriter
 
     /// <summary>Tells of the framework's returns during the tested stories; null for none.
     /// </summary>
-    private static string? DescribeReconnects(ExportScope scope, ClusterView view)
+    private static string? DescribeReconnects(ExportScope scope, ObservedView view)
     {
         var tested = view.Stories
             .Where(story => scope.Includes(story.Sequence) && !scope.IsPreparation(story.Sequence));
@@ -309,7 +309,7 @@ internal static class ScenarioWriter
     /// <summary>The tasks of a scenario keep running, unless a rule says that they are jobs.
     /// </summary>
     private static ClusterOptions WithRunTimes(
-        ClusterOptions options, StartState start, ClusterView view)
+        ClusterOptions options, StartState start, ObservedView view)
     {
         var hasRunTimes = options.RunsTasks || RunTimes.Find(options.TaskRules) is not null;
         var hasJobs =

@@ -40,7 +40,7 @@ internal sealed class SeenBugs
     /// <param name="scope">The part that is exported.</param>
     /// <param name="timeout">The time limit of a recovery.</param>
     public SeenBugs(
-        StepList steps, PastRun run, ClusterView view, ExportScope scope, TimeSpan timeout)
+        StepList steps, PastRun run, ObservedView view, ExportScope scope, TimeSpan timeout)
     {
         _timeout = timeout;
         _serviceRatios = view.ServiceRatios;

@@ -6,9 +6,9 @@ namespace MesosMock.Scenarios.Export;
 /// The scenario waits for that state, and so need not learn it.</summary>
 internal sealed class StartState
 {
-    private readonly ClusterView _view;
+    private readonly ObservedView _view;
 
-    public StartState(ExportScope scope, ClusterView view)
+    public StartState(ExportScope scope, ObservedView view)
     {
         _view = view;
         Tested = scope.Tested;

@@ -15,7 +15,7 @@ internal sealed class StepList
     private static readonly TimeSpan DownMax = TimeSpan.FromSeconds(30);
 
     private readonly List<DoneAction> _jumps;
-    private readonly ClusterView _view;
+    private readonly ObservedView _view;
     private readonly ExportScope _scope;
     private readonly StartState _start;
     private readonly AgentsByTasks _agents;
@@ -45,7 +45,7 @@ internal sealed class StepList
 
     public StepList(
         PastRun run,
-        ClusterView view,
+        ObservedView view,
         ExportScope scope,
         StartState start,
         RepeatedFailures repeated)

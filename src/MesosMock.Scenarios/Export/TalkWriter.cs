@@ -6,7 +6,7 @@ namespace MesosMock.Scenarios.Export;
 /// speaker has done it, and neither pauses nor assertions.</summary>
 internal sealed class TalkWriter
 {
-    private readonly ClusterView _view;
+    private readonly ObservedView _view;
     private readonly StartState _start;
     private readonly LastingNames _names;
     private readonly Queue<RehearsalNote> _notes;

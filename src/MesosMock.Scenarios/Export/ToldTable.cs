@@ -10,7 +10,7 @@ internal static class ToldTable
     private const int AgentsMax = 2;
 
     /// <summary>Writes <c>failed</c>, if harm has followed more than one failure.</summary>
-    public static string[] FailedLinesOf(StepList steps, ExportScope scope, ClusterView view)
+    public static string[] FailedLinesOf(StepList steps, ExportScope scope, ObservedView view)
     {
         var stories = view.Stories.Where(story => scope.Includes(story.Sequence)).ToList();
         var told = from story in stories.Take(stories.FindLastIndex(AgentsByTasks.HasHarm) + 1)
@@ -41,7 +41,7 @@ internal static class ToldTable
         ];
     }
 
-    public static IEnumerable<string> LinesOf(StepList steps, ExportScope scope, ClusterView view)
+    public static IEnumerable<string> LinesOf(StepList steps, ExportScope scope, ObservedView view)
     {
         var written = steps.Steps.Where(step => step.Line is not null).ToList();
         var names = written.SelectMany(step => step.Action.Facts.Tasks)
@@ -76,7 +76,7 @@ internal static class ToldTable
     /// <summary>The failures of a step that do not depend on the moment or on the framework's pace.
     /// </summary>
     private static IEnumerable<(long Story, int Place, ToldFailure Failure)> FindRepeatable(
-        WrittenStep step, ClusterView view, HashSet<string> byChance)
+        WrittenStep step, ObservedView view, HashSet<string> byChance)
     {
         var action = step.Action;
         var story = action.Origin

@@ -47,7 +47,7 @@ internal static class ActionLines
 
         // Keys such as those of ratios are only validated when the action runs, so it is tried in a
         // new cluster.
-        var cluster = new Cluster(new ClusterOptions(), Instant.Epoch);
+        var cluster = new ObservedCluster(new ClusterOptions(), Instant.Epoch);
         var reply = cluster.Apply(new Command.Act(action));
         return reply.Status == BadRequest ? reply.Body : null;
     }

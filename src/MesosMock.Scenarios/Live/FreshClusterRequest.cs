@@ -35,7 +35,7 @@ internal sealed class FreshClusterRequest : IClusterHost
         return Asked.Result is null ? null : IClusterHost.IsStarting;
     }
 
-    public string? Replay(ClusterView view, long? story)
+    public string? Replay(ObservedView view, long? story)
     {
         var source = new ScenarioSource(Path: "", view, Marked: new HashSet<long>())
         {
@@ -85,7 +85,7 @@ internal sealed class FreshClusterRequest : IClusterHost
 
     /// <summary>The heading of a replay of all actions: that of the first story, and the number of
     /// the others. Null without the story of an action.</summary>
-    private static string? FindHeading(ClusterView view)
+    private static string? FindHeading(ObservedView view)
     {
         var stories = view.Stories.Where(story => story.Source != StorySource.Configuration);
         return stories.ToList() switch
@@ -100,7 +100,7 @@ internal sealed class FreshClusterRequest : IClusterHost
     /// <param name="earlier">The scenario that has made the story; null for none.</param>
     /// <param name="view">The cluster.</param>
     private static StoryId[] FindRepeated(
-        ActionStory? chosen, PlayedScenario? earlier, ClusterView view)
+        ActionStory? chosen, PlayedScenario? earlier, ObservedView view)
     {
         if (earlier is not null)
         {
@@ -115,7 +115,7 @@ internal sealed class FreshClusterRequest : IClusterHost
 
     /// <summary>Writes a scenario that tests only the framework's start, since it may die before
     /// any fault is injected.</summary>
-    private static PlayedScenario WriteStartOnly(ClusterView view)
+    private static PlayedScenario WriteStartOnly(ObservedView view)
     {
         var start = new StartState(ExportScope.Of(marked: new HashSet<long>(), view), view);
         var name = start.Tested.StatedName;

@@ -37,7 +37,7 @@ internal sealed class LiveFramework(FrameworkId id)
     /// <summary>Sets the properties from the framework as it is now.</summary>
     public async Task RefreshAsync(MasterServer server)
     {
-        IsKnown = await server.ReadAsync(cluster => TryRefresh(cluster.Simulator.Observers));
+        IsKnown = await server.ReadAsync(cluster => TryRefresh(cluster.Observers));
     }
 
     private bool TryRefresh(Observers observers)

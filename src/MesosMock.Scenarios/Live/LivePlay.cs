@@ -69,7 +69,7 @@ internal sealed class LivePlay(
             var (clock, stories) = await Server.ReadAsync(cluster =>
             {
                 var isLearning = _firstEntry is null;
-                var views = isLearning ? null : cluster.Simulator.Observers.Stories.Views;
+                var views = isLearning ? null : cluster.Observers.Stories.Views;
                 return (cluster.Simulator.Clock, views);
             });
             if (clock.Speed is not 1)
@@ -205,7 +205,7 @@ internal sealed class LivePlay(
     /// <param name="file">The steps of the check.</param>
     /// <param name="result">The check's verdict; null before it has one.</param>
     /// <param name="view">The cluster.</param>
-    private PlayedScenario ScenarioOf(CheckFile file, CheckResult? result, ClusterView view)
+    private PlayedScenario ScenarioOf(CheckFile file, CheckResult? result, ObservedView view)
     {
         List<CheckStep> steps = [];
         if (view.Lint.IsEnabled)
@@ -264,7 +264,7 @@ internal sealed class LivePlay(
 
     /// <summary>The lint rules that the framework broke before any action, or while its steady
     /// state was being learned.</summary>
-    private Dictionary<string, Severity> FindUsualRules(ClusterView view, Instant start)
+    private Dictionary<string, Severity> FindUsualRules(ObservedView view, Instant start)
     {
         if (check == CheckCatalogue.Baseline)
         {
@@ -282,7 +282,7 @@ internal sealed class LivePlay(
 
     /// <summary>Changes a verdict to "unclear" if something other than the check may have caused
     /// it.</summary>
-    private CheckResult Weigh(CheckResult result, ClusterView before, DoneAction[] ofUser)
+    private CheckResult Weigh(CheckResult result, ObservedView before, DoneAction[] ofUser)
     {
         if (result is { Verdict: Verdict.Pass, Sentence: "" })
         {
@@ -308,7 +308,7 @@ internal sealed class LivePlay(
     /// <summary>Looks for disturbances from outside, since a check assumes a cluster of its own.
     /// </summary>
     /// <returns>Null if nothing else can have caused a bad verdict.</returns>
-    private Doubt? FindDisturbance(CheckResult result, ClusterView before)
+    private Doubt? FindDisturbance(CheckResult result, ObservedView before)
     {
         if (_changedSpeed is { } factor)
         {
@@ -345,7 +345,7 @@ internal sealed class LivePlay(
 
     /// <summary>Ends the failures that the check left active. If the user has acted meanwhile, some
     /// of them may be the user's, so all of them stay.</summary>
-    private async Task HealAsync(ClusterView before)
+    private async Task HealAsync(ObservedView before)
     {
         var ofUser = await FindUserActionsAsync();
         var view = await Server.TakeViewAsync();

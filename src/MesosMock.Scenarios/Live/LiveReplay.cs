@@ -181,7 +181,7 @@ internal sealed class LiveReplay(PlayedScenario played, LiveChecks live, Watched
 
     private ValueTask<PlayOutcome?> FindWithdrawalAsync(ScenarioResult result) =>
         live.Server.ReadAsync(cluster =>
-            FindWithdrawal(result, cluster.Simulator.Observers.Linter?.View ?? LintView.Off));
+            FindWithdrawal(result, cluster.Observers.Linter?.View ?? LintView.Off));
 
     private async Task AwaitWithdrawalAsync(
         ScenarioResult result, CancellationToken cancellationToken)

@@ -274,7 +274,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         // A ratio of 0 has the role of a failure, but begins none.
         var isFailure = changesProcess
             || (past?.Info.Role is ActionRole.Failure or ActionRole.AgentFailure
-                && run.Cluster.Simulator.Observers.Failures.State.Newest == outcome.Sequence);
+                && run.Cluster.Observers.Failures.State.Newest == outcome.Sequence);
         run.HasUnjudgedFailure |= isFailure;
         run.HasUnjudgedRecovery |= isFailure;
     }
@@ -285,7 +285,7 @@ internal sealed class ActionSteps(ScenarioRun run, WaitSteps waits)
         if (Step.IsStop(line))
         {
             var isRestart = line != Step.Pause;
-            run.Cluster.Simulator.Observers.Linter?.OnProcessStopped(run.Subject.Name, isRestart);
+            run.Cluster.Observers.Linter?.OnProcessStopped(run.Subject.Name, isRestart);
             var hasCrashedByHand =
                 step.IsOptional && run.ByHand.Plays(line) && run.ByHand.TrySkipAfterCrash();
             if (hasCrashedByHand || (step.IsOptional && run.Subject.ExitCode is not null))

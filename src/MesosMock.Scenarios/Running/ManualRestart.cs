@@ -53,7 +53,7 @@ internal sealed class ManualRestart(ScenarioRun run)
         _ => null,
     };
 
-    private ManualStops Stops => run.Cluster.Simulator.Observers.ManualStops;
+    private ManualStops Stops => run.Cluster.Observers.ManualStops;
 
     private (bool IsBlamed, bool IsFailureUnderWay) Moment =>
         (run.Subject.IsBlamed, run.Subject.IsFailureUnderWay);
@@ -120,7 +120,7 @@ internal sealed class ManualRestart(ScenarioRun run)
 
     public StopsInReplay Describe()
     {
-        var stories = run.Cluster.Simulator.Observers.Stories.Drafts.Select(story => story.Stops);
+        var stories = run.Cluster.Observers.Stories.Drafts.Select(story => story.Stops);
         var mayHaveHelped = stories.SelectMany(story => story.Steps)
             .Any(stop => stop.OpenProblem is not null && !_askedStops.Contains(stop.Sequence));
         var cause = stories.LastOrDefault(story => story.Cause is not null)?.Cause;
@@ -146,7 +146,7 @@ internal sealed class ManualRestart(ScenarioRun run)
         var failoverTimeout = run.Subject.Info?.FailoverTimeout;
         return step.Down > RestartTime
             || (next is not null && (next.After ?? TimeSpan.Zero) <= down)
-            || simulator.Observers.Failures.State.Planned?.At < simulator.Now + down
+            || run.Cluster.Observers.Failures.State.Planned?.At < simulator.Now + down
             || (failoverTimeout > 0 && failoverTimeout < down.TotalSeconds);
     }
 

@@ -171,7 +171,7 @@ internal sealed class OfferSteering
 
         bool IsSteered(ClusterTask task) =>
             task.Framework.Info.Name == _run.Subject.Name
-        && placement.GathersAt(task, _run.Cluster.Simulator.Observers);
+        && placement.GathersAt(task, _run.Cluster.Observers);
     }
 
     private bool IsWithheld(Agent agent) => _offered?.Contains(agent.Index) is false;

@@ -50,7 +50,7 @@ internal sealed class ScenarioEnd(ScenarioRun run, WaitSteps waits)
     /// <summary>An error of the linter fails a file that does not allow for it.</summary>
     public void JudgeFindings()
     {
-        var lint = run.Cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
+        var lint = run.Cluster.Observers.Linter?.View ?? LintView.Off;
         var error = lint.From(Severity.Error).FirstOrDefault(one => one.LastEntry > run.StartEntry
             && !run.Scenario.AllSteps.Any(step => Allows(step, one.Rule)));
         if (!MayPass || error is null)

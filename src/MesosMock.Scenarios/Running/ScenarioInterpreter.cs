@@ -47,7 +47,7 @@ internal sealed class ScenarioInterpreter
     /// <summary>Advances the scenario as far as possible.</summary>
     /// <param name="cluster">The cluster, between two turns.</param>
     /// <param name="isInterrupted">Whether the user wants the scenario to end.</param>
-    public void Advance(Cluster cluster, bool isInterrupted = false)
+    public void Advance(ObservedCluster cluster, bool isInterrupted = false)
     {
         if (_run.IsOver)
         {
@@ -180,7 +180,7 @@ internal sealed class ScenarioInterpreter
         }
 
         var waitBegan = _run.Now;
-        var time = _run.Cluster.Simulator.Observers.RealTime;
+        var time = _run.Cluster.Observers.RealTime;
         var limitBegan = _run.TimedNow - time.Starved;
         while (_run.Subject.Name is null)
         {

@@ -36,7 +36,7 @@ internal sealed record ScenarioProgress(Scenario Scenario, IReadOnlyList<StepVie
             Request = run.IsOver ? null : run.ByHand.Request,
             Surplus = StoryComparison.DescribeSurplus(run.Scenario, run.Hits),
             TimeLeft = run.CurrentWatch?.TimeLeft is { } left
-                ? run.Cluster.Simulator.Observers.Cut(left)
+                ? run.Cluster.Observers.Cut(left)
                 : null,
         };
     }

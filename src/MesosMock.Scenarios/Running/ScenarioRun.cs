@@ -40,11 +40,11 @@ internal sealed class ScenarioRun(
     public List<StepHit> Hits { get; } = [];
 
     /// <summary>The failures that the framework was told of in this scenario.</summary>
-    public IEnumerable<ToldFailure> Told => Cluster.Simulator.Observers.Stories.Told
+    public IEnumerable<ToldFailure> Told => Cluster.Observers.Stories.Told
         .After(StartEntry)
         .Where(failure => failure.Framework == Subject.Name);
 
-    public Cluster Cluster { get; private set; } = null!; // set by BeginTurn
+    public ObservedCluster Cluster { get; private set; } = null!; // set by BeginTurn
 
     public WaitFacts Facts => WaitFacts.Of(Cluster.Simulator, Subject);
 
@@ -59,7 +59,7 @@ internal sealed class ScenarioRun(
     /// in which the limits were off, and the framework did not answer.</summary>
     public TimeSpan AnsweringNow { get; private set; }
 
-    public TimeLimits TimeLimits => Cluster.Simulator.Observers.TimeLimits;
+    public TimeLimits TimeLimits => Cluster.Observers.TimeLimits;
 
     /// <summary>The cluster's time when the framework was found subscribed; null before.</summary>
     public Instant? SubscribedAt { get; set; }
@@ -119,19 +119,19 @@ internal sealed class ScenarioRun(
 
     /// <summary>Updates the scenario's time, the framework's process and the facts about the
     /// framework, as a turn of the scenario begins.</summary>
-    public void BeginTurn(Cluster cluster)
+    public void BeginTurn(ObservedCluster cluster)
     {
-        var now = cluster.Simulator.Observers.RealTime.Now;
+        var now = cluster.Observers.RealTime.Now;
         if (_origin is null)
         {
             _origin = now;
             var isMockUnused = Subject.Name is null;
             _firstEntry = isMockUnused ? 0 : Journal.Last;
             NewestDo = _firstEntry;
-            _findingsBefore = cluster.Simulator.Observers.Linter?.View ?? LintView.Off;
-            Subject.Begin(Scenario.Assumptions, cluster.Simulator.Observers);
+            _findingsBefore = cluster.Observers.Linter?.View ?? LintView.Off;
+            Subject.Begin(Scenario.Assumptions, cluster.Observers);
             StartEntry = Journal.Last;
-            cluster.Simulator.Observers.TimeLimits.AreEnforced =
+            cluster.Observers.TimeLimits.AreEnforced =
                 !Scenario.Assumptions.AllowsDebugger;
         }
 
@@ -153,7 +153,7 @@ internal sealed class ScenarioRun(
     {
         if (Host.IsWatched)
         {
-            Subject.Skip(Stops.Poll(Cluster.Simulator));
+            Subject.Skip(Stops.Poll(Cluster));
         }
     }
 
@@ -248,7 +248,7 @@ internal sealed class ScenarioRun(
         TimeLimits.AreEnforced = false;
         var result = Results.Close(
             Scenario, _firstEntry, skip: step => ResultOf(step, Verdicts.Skipped, Now));
-        var findings = Cluster.Simulator.Observers.Linter?.View.Findings ?? [];
+        var findings = Cluster.Observers.Linter?.View.Findings ?? [];
         result = result with
         {
             AbortReason = abortReason,
@@ -256,7 +256,7 @@ internal sealed class ScenarioRun(
             ByHand = ByHand.Describe(),
             SubscribeTime = SubscribeTime,
             Findings = new JournalCursor(Journal, _firstEntry).Prove(findings, _findingsBefore),
-            Wire = WireLog.Read(new JournalCursor(Journal, _firstEntry), Cluster.Simulator.Observers, result),
+            Wire = WireLog.Read(new JournalCursor(Journal, _firstEntry), Cluster.Observers, result),
         };
         Result = abortReason is null
             ? result.With(StoryComparison.Compare(Scenario, [.. Told], Hits, result.Steps))
@@ -290,7 +290,7 @@ internal sealed class ScenarioRun(
             return null;
         }
 
-        var told = Cluster.Simulator.Observers.Stories.Told;
+        var told = Cluster.Observers.Stories.Told;
         var works = from task in Subject.FindMissing(problem)
                     let failures = told.CountFailedLaunches(task, StartEntry)
                     select new MissingWork(TaskTraits.NameOf(task), failures);

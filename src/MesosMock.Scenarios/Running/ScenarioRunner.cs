@@ -292,7 +292,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
         }
     }
 
-    private void AfterTurn(Cluster cluster)
+    private void AfterTurn(ObservedCluster cluster)
     {
         if (_interpreter is not { } interpreter)
         {
@@ -319,7 +319,7 @@ internal sealed class ScenarioRunner : IScenarioRunner, IScenarioHost
             // One slow evaluation, as on a busy computer, must not delay the next one for long.
             var end = _time.GetElapsedTime(_start);
             var rest = Durations.Min((end - now) * PauseFactor, TickInterval);
-            var ofSize = cluster.Simulator.Observers.Pauses.OfConditions;
+            var ofSize = cluster.Observers.Pauses.OfConditions;
             _nextPollAt = end + Durations.Max(rest, ofSize);
         }
     }

@@ -35,7 +35,7 @@ internal sealed class TogetherTargets
         _step = step;
         _wanted = step.Together!; // only such a step has these targets
         _simulator = run.Cluster.Simulator;
-        _observers = run.Cluster.Simulator.Observers;
+        _observers = run.Cluster.Observers;
         _selectors = AgentFailureLines.SelectorsOf(action);
         _live = TaskForecast.Living(_simulator.AgentTable.All)
             .Where(task => task.Framework.Info.Name == run.Subject.Name)

@@ -26,14 +26,14 @@ internal sealed class UserStops
     }
 
     /// <returns>How long the cluster was stopped since the last poll.</returns>
-    public TimeSpan Poll(Simulator simulator)
+    public TimeSpan Poll(ObservedCluster cluster)
     {
-        var now = simulator.Observers.RealTime.Now;
+        var now = cluster.Observers.RealTime.Now;
         var stoppedFor = IsStopped ? now - _polledAt : TimeSpan.Zero;
         Total += stoppedFor;
         _polledAt = now;
 
-        var breakpoints = simulator.Breakpoints;
+        var breakpoints = cluster.Simulator.Breakpoints;
         _isInOwnStop = breakpoints.IsStopped && (_isInOwnStop || _hasAskedForStop);
         _hasAskedForStop &= !_isInOwnStop;
         var isOwn = breakpoints.Current is { } hit

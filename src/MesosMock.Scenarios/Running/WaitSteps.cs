@@ -81,7 +81,7 @@ internal sealed class WaitSteps(ScenarioRun run)
     {
         // A failure that has hit no task may still be what the scenario is about, as when it
         // expects the FAILURE event of an empty agent.
-        var failures = run.Cluster.Simulator.Observers.Failures.State;
+        var failures = run.Cluster.Observers.Failures.State;
         var testsMessages = _hasSeenEntries && failures.NewestTold > run.StartEntry;
         var hasMissed = !testsMessages && run.Subject.IsUntested(run.StartEntry);
         if (_unfinished is not { } step || !(hasMissed || _wasFailureUnderWay)

@@ -35,13 +35,12 @@ internal static class WaitText
             return null;
         }
 
-        var simulator = run.Cluster.Simulator;
         var limit = watch.LimitLeft is { } left ? $", at most {SpanText.Countdown(left)}" : "";
         return pending.Kind switch
         {
             ProblemKind.JobNotOver => run.Subject.JobWatch,
             ProblemKind.FailureNotOver =>
-                simulator.Observers.Failures.State.Planned?.Describe(simulator.Now),
+                run.Cluster.Observers.Failures.State.Planned?.Describe(run.Cluster.Now),
             ProblemKind.RecentChange when pending.CalmLeft > TimeSpan.Zero =>
                 $"the framework must stay steady for {SpanText.Countdown(pending.CalmLeft)}",
             ProblemKind.ConditionUnmet when watch.Goal is { } goal =>

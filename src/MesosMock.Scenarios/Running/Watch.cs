@@ -131,7 +131,7 @@ internal sealed class Watch(
     public TimeSpan Start(ScenarioRun run)
     {
         var isJudged = IsOnlySteady && run.Subject.MayBeJudged;
-        _ownPolls = isJudged ? null : new PollSource(run.Cluster.Simulator.Observers);
+        _ownPolls = isJudged ? null : new PollSource(run.Cluster.Observers);
         return FindNow(run);
     }
 
@@ -192,7 +192,7 @@ internal sealed class Watch(
         ConcludeUnmet(decision, question.Limits, isDecidedByExit, run);
         if (decision.LintError is null && MayLackOffers())
         {
-            var notes = LaunchReasons.Summarize(run.Cluster.Simulator.Observers);
+            var notes = LaunchReasons.Summarize(run.Cluster.Observers);
             Details = [.. Details, .. notes.Select(note => $"offers: {note.FullText}")];
         }
 

@@ -10,13 +10,14 @@ internal sealed class Handover
     private readonly Predecessor _predecessor;
     private ClusterOptions _cluster;
 
-    private Handover(SupervisedMock old, Simulator simulator, bool isReset)
+    private Handover(SupervisedMock old, ObservedCluster cluster, bool isReset)
     {
+        var simulator = cluster.Simulator;
         _old = old;
         _cluster = old.Options.Cluster;
         Changes = simulator.Options.Changes;
         Breakpoints = [.. simulator.Breakpoints.All.Select(breakpoint => breakpoint.Text)];
-        var origin = simulator.Observers.Scheduler.Origin;
+        var origin = cluster.Observers.Scheduler.Origin;
         var resets = isReset ? origin.Resets + 1 : origin.Resets;
         if (old.Supervisor.Process is not null)
         {
@@ -50,7 +51,7 @@ internal sealed class Handover
         var action = isReset ? ClusterActions.Reset : SchedulerActions.Replay;
         old.Server.EndJumps();
         await old.Server.EndWaitsAsync(action).ConfigureAwait(false);
-        return await old.Server.ReadAsync(cluster => new Handover(old, cluster.Simulator, isReset))
+        return await old.Server.ReadAsync(cluster => new Handover(old, cluster, isReset))
             .ConfigureAwait(false);
     }
 

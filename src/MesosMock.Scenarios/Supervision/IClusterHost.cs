@@ -13,7 +13,7 @@ internal interface IClusterHost
     Task<string?>? FreshCluster { get; }
 
     /// <inheritdoc cref="ISchedulerHost.Replay"/>
-    string? Replay(ClusterView view, long? story);
+    string? Replay(ObservedView view, long? story);
 
     /// <inheritdoc cref="ISchedulerHost.Reset"/>
     string? Reset(bool keeps);

@@ -227,7 +227,7 @@ internal sealed class Supervisor : ISchedulerHost, IAsyncDisposable
     public string? Change(SchedulerChange change) =>
         Process is { } process ? process.Change(change) : SchedulerActions.NoProcess;
 
-    public string? Replay(ClusterView view, long? story) =>
+    public string? Replay(ObservedView view, long? story) =>
         _plan.ClusterHost is { } host
             ? host.Replay(view, story)
             : SchedulerActions.NoReplay;

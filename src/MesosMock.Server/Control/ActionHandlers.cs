@@ -140,7 +140,7 @@ internal sealed class ActionHandlers(EndpointServices services)
     private async Task<CallReply> RunForKeyAsync(HttpContext context, string line)
     {
         var (chosen, refusal) =
-            await services.Loop.ReadAsync(cluster => KeyActions.Choose(line, cluster.Simulator));
+            await services.Loop.ReadAsync(cluster => KeyActions.Choose(line, cluster));
         return refusal ?? await RunAsync(context, chosen);
     }
 

@@ -153,7 +153,7 @@ internal sealed class CheckHandlers(EndpointServices services)
         return ControlAnswer.Create(json => Write(context, run, json));
     }
 
-    private static FrameworkView[] FindFrameworks(ClusterView view, string name) =>
+    private static FrameworkView[] FindFrameworks(ObservedView view, string name) =>
         [.. view.Frameworks.Where(framework => Matches(framework, name))];
 
     private static bool Matches(FrameworkView framework, string idOrName)

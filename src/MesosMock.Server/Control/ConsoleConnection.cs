@@ -88,7 +88,7 @@ internal sealed class ConsoleConnection(
         return pieces;
     }
 
-    private ClusterSnapshot TakeNextSnapshot(ClusterView view)
+    private ClusterSnapshot TakeNextSnapshot(ObservedView view)
     {
         var traffic = services.Traffic;
         return new()

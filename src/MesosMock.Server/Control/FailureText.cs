@@ -61,7 +61,7 @@ internal sealed record ReportedCluster
     public IEnumerable<ReportedStory> Stories { get; init; } = [];
 
     public static ReportedCluster Of(
-        string address, ClusterView view, IEnumerable<JournalEntry> journal) => new()
+        string address, ObservedView view, IEnumerable<JournalEntry> journal) => new()
         {
             Address = address,
             Seed = view.Options.Seed,

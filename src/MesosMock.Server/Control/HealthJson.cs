@@ -9,7 +9,7 @@ internal static class HealthJson
     public const string Member = "health";
 
     /// <summary>Writes the members of one framework's object.</summary>
-    public static void Write(FrameworkHealth health, ClusterView view, Utf8JsonWriter json)
+    public static void Write(FrameworkHealth health, ObservedView view, Utf8JsonWriter json)
     {
         var text = HealthText.Of(health, view);
         var hasProblem = health.State > HealthState.Steady;

@@ -24,7 +24,7 @@ internal sealed class HistoryHandlers(EndpointServices services)
 
         // Leave the socket's thread, which writing a long list would block.
         await Task.Yield();
-        var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Simulator.Observers, selector));
+        var tasks = await services.Loop.ReadAsync(cluster => Find(cluster.Observers, selector));
         var hidesSecrets = tasks is not [] && !services.IsOwner(context);
         return ControlAnswer.Create(
             json => json.WriteObjects("tasks", tasks, task => Write(task, hidesSecrets, json)));
@@ -43,7 +43,7 @@ internal sealed class HistoryHandlers(EndpointServices services)
 
         await Task.Yield();
         var calls = await services.Loop.ReadAsync(
-            static cluster => cluster.Simulator.Observers.History?.Calls.ToArray());
+            static cluster => cluster.Observers.History?.Calls.ToArray());
         if (calls is null)
         {
             return TestHandlers.NotOfTest;

@@ -34,7 +34,7 @@ internal sealed record OverviewQuery(string Match, long After, long Story)
 /// grow with the cluster.
 /// </summary>
 internal sealed class OverviewWriter(
-    ClusterView view, Utf8JsonWriter json, OverviewQuery query, TestedWork? tested)
+    ObservedView view, Utf8JsonWriter json, OverviewQuery query, TestedWork? tested)
 {
     private const int AgentsMax = 48;
     private const int CellsMax = 30;

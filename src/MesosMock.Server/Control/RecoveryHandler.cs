@@ -75,7 +75,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
 
         // The names of faults and ratios are only validated when the action runs, so it is tried in
         // a new cluster.
-        var trial = new Cluster(new ClusterOptions(), Instant.Epoch).Apply(new Command.Act(line));
+        var trial = new ObservedCluster(new ClusterOptions(), Instant.Epoch)
+            .Apply(new Command.Act(line));
         return trial.Status == StatusCodes.Status400BadRequest
             ? ActionHandlers.AnswerOf(trial)
             : null;
@@ -113,7 +114,7 @@ internal sealed class RecoveryHandler(EndpointServices services)
 
     private async Task SkipIdleTimeAsync(Task until)
     {
-        var idle = await services.Loop.ReadAsync(static cluster => new IdleTime(cluster.Simulator.Observers));
+        var idle = await services.Loop.ReadAsync(static cluster => new IdleTime(cluster.Observers));
         while (!until.IsCompleted)
         {
             if (await services.Loop.ReadAsync(_ => idle.Track()) is { } span)
@@ -151,8 +152,8 @@ internal sealed class RecoveryHandler(EndpointServices services)
         async Task<bool> MayWaitAsync() =>
             time.GetElapsedTime(start) < limit && await services.Loop.ReadAsync(LacksTarget);
 
-        bool LacksTarget(Cluster cluster) =>
-            cluster.Simulator.Observers.Awaited.Judge is { HasJobs: true } or { Steady.Replicas: 0 }
+        bool LacksTarget(ObservedCluster cluster) =>
+            cluster.Observers.Awaited.Judge is { HasJobs: true } or { Steady.Replicas: 0 }
             && cluster.FindRefusals([line])[0] is { Status: StatusCodes.Status404NotFound };
     }
 

@@ -71,22 +71,22 @@ internal sealed class StateHandlers(EndpointServices services)
         HttpContext context, string[] parts, int offset, int limit, OverviewQuery? overview)
     {
         var health = overview is not null || parts.Contains(HealthJson.Member)
-            ? await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveHealth())
+            ? await services.Loop.ReadAsync(cluster => cluster.Observers.ObserveHealth())
             : [];
         var view = await services.Loop.TakeViewAsync();
         var reasons = parts.Contains(StateWriter.NoOffers) ? await FindReasonsAsync(parts) : [];
         var notes = overview is null
             ? []
-            : await services.Loop.ReadAsync(cluster => LaunchReasons.Summarize(cluster.Simulator.Observers));
+            : await services.Loop.ReadAsync(cluster => LaunchReasons.Summarize(cluster.Observers));
         var timeline = overview is null
             ? null
             : await services.Loop.ReadAsync(
-                cluster => cluster.Simulator.Observers.Timeline?.Read());
+                cluster => cluster.Observers.Timeline?.Read());
         var tested = overview is null
             ? null
-            : await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveTested());
+            : await services.Loop.ReadAsync(cluster => cluster.Observers.ObserveTested());
         var jobs = parts.Contains(JobsJson.Member)
-            ? await services.Loop.ReadAsync(cluster => cluster.Simulator.Observers.ObserveJobs())
+            ? await services.Loop.ReadAsync(cluster => cluster.Observers.ObserveJobs())
             : null;
         return ControlAnswer.Create(json =>
         {
@@ -122,7 +122,7 @@ internal sealed class StateHandlers(EndpointServices services)
     {
         var pairsMax = parts is [_] ? OfferReasons.PairsMax : OfferReasons.WatchedPairsMax;
         return services.Loop.ReadAsync(
-            cluster => cluster.Simulator.Observers.ExplainOffers()
+            cluster => cluster.Observers.ExplainOffers()
                 .OfAllFrameworks(pairsMax));
     }
 

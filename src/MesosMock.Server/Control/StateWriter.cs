@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 
 namespace MesosMock.Server.Control;
 
-internal sealed class StateWriter(ClusterView view, Utf8JsonWriter json, int offset, int limit)
+internal sealed class StateWriter(ObservedView view, Utf8JsonWriter json, int offset, int limit)
 {
     public const string NoOffers = "no_offers";
 

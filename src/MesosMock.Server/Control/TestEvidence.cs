@@ -69,4 +69,4 @@ internal readonly record struct SavedJournal(string? Path, string? Problem)
 
 /// <summary>The final state of a separate cluster that was started for a <c>grade</c>
 /// check.</summary>
-internal sealed record OtherCluster(ClusterView View, IClusterJournal Journal);
+internal sealed record OtherCluster(ObservedView View, IClusterJournal Journal);

@@ -202,7 +202,7 @@ internal sealed class TestHandlers(EndpointServices services)
     }
 
     private ValueTask<SchedulerView?> ReadProcessAsync() =>
-        services.Loop.ReadAsync(static cluster => cluster.Simulator.Observers.Scheduler.View);
+        services.Loop.ReadAsync(static cluster => cluster.Observers.Scheduler.View);
 
     private static ControlAnswer Fail(
         HttpContext context, Verdict verdict, string error, string report)

@@ -5,7 +5,7 @@ namespace MesosMock.Server.Control;
 
 /// <summary>Writes the web page's picture of time: the rows that the console draws, with each time
 /// as a share of the picture's width.</summary>
-internal sealed class TimelineWriter(ClusterView view, Utf8JsonWriter json, TimeWindow window)
+internal sealed class TimelineWriter(ObservedView view, Utf8JsonWriter json, TimeWindow window)
 {
     private const int RowsMax = 16;
     private const int TicksMax = 6;

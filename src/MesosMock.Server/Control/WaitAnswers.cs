@@ -60,7 +60,7 @@ internal sealed class WaitAnswers(EndpointServices services)
 
     /// <inheritdoc cref="SchedulerWatch.MayExit"/>
     public ValueTask<bool> MayExitAsync(int exitCode) => services.Loop.ReadAsync(
-        cluster => cluster.Simulator.Observers.Scheduler.MayExit(exitCode));
+        cluster => cluster.Observers.Scheduler.MayExit(exitCode));
 
     public Task<ControlAnswer> MissAsync(
         HttpContext context, PendingWait wait, FailedExpectation failed, Doubt miss)
@@ -179,7 +179,7 @@ internal sealed class WaitAnswers(EndpointServices services)
         }
 
         var notes = await services.Loop.ReadAsync(
-            static cluster => LaunchReasons.Summarize(cluster.Simulator.Observers));
+            static cluster => LaunchReasons.Summarize(cluster.Observers));
         return [.. notes.Select(note => note.FullText)];
     }
 

@@ -153,7 +153,7 @@ internal sealed class WaitHandler(EndpointServices services)
 
     /// <inheritdoc cref="FailureState.MissOfAction"/>
     private ValueTask<Doubt?> FindMissAsync() => services.Loop.ReadAsync(
-        static cluster => cluster.Simulator.Observers.Failures.State.MissOfAction);
+        static cluster => cluster.Observers.Failures.State.MissOfAction);
 
     private async Task<ControlAnswer> AnswerAsync(
         HttpContext context, PendingWait wait, WaitRequest asked, int? exitCode)

@@ -55,6 +55,6 @@ internal sealed class AccessGuard(EndpointServices services)
     public ClusterView ViewFor(HttpContext context, ClusterView current)
     {
         var view = services.Addresses.Adapt(context, ReadGuard.ViewFor(context, current));
-        return HasAcls ? view.With(RightsOf(context)) : view;
+        return HasAcls ? view with { Rights = RightsOf(context) } : view;
     }
 }

@@ -166,7 +166,7 @@ internal sealed class StandInEndpoint(EndpointServices services)
         }
     }
 
-    private static string? FindId(Cluster cluster, AgentEndPoint listener)
+    private static string? FindId(ObservedCluster cluster, AgentEndPoint listener)
     {
         var agent = new StandInAgents(cluster.Simulator).FindAt(listener);
         return agent is { IsPresent: true } ? agent.Id.Value : null;

@@ -90,7 +90,7 @@ internal sealed class SubscriptionHandler(EndpointServices services)
         var name = call.Subscribe!.FrameworkInfo.Name; // validated
         if (!services.Options.FindsFrameworkProcess || connection.RemoteIpAddress is not { } address
             || !await services.Loop.ReadAsync(
-                cluster => cluster.Simulator.Observers.ManualStops.Follows(name)))
+                cluster => cluster.Observers.ManualStops.Follows(name)))
         {
             return null;
         }

@@ -9,7 +9,7 @@ internal sealed class ClusterConsole(ClusterLoop loop)
 
     public string? Described { get; set; }
 
-    public void TakeView(Action<ClusterView> take)
+    public void TakeView(Action<ObservedView> take)
     {
         var described = Described;
         Post(() => loop.TakeConsoleViewAsync(described), take);
@@ -36,7 +36,7 @@ internal sealed class ClusterConsole(ClusterLoop loop)
     private async ValueTask<CallReply> ActForKeyAsync(string line)
     {
         var (chosen, refusal) = await loop
-            .ReadAsync(cluster => KeyActions.Choose(line, cluster.Simulator))
+            .ReadAsync(cluster => KeyActions.Choose(line, cluster))
             .ConfigureAwait(false);
         return refusal ?? await loop.PostAsync(new Command.Act(chosen)).ConfigureAwait(false);
     }

@@ -26,7 +26,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     // A null entry is a tick of the clock, for which nobody awaits a reply.
     private readonly ConcurrentQueue<MailboxEntry?> _mailbox = new();
     private readonly List<Effect> _effects = [];
-    private readonly Cluster _cluster;
+    private readonly ObservedCluster _cluster;
     private readonly SimulationClock _clock;
     private readonly StreamHub _hub;
     private readonly TaskCompletionSource<Exception> _fault;
@@ -61,7 +61,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     private TimeSpan _lagTotal;
 
     public ClusterLoop(
-        Cluster cluster,
+        ObservedCluster cluster,
         SimulationClock clock,
         StreamHub hub,
         TaskCompletionSource<Exception> fault,
@@ -126,7 +126,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     public ClusterSummary Summary => _cluster.Summary;
 
     private bool NeedsTurns =>
-        _waits is { IsWatching: true } || _cluster.Simulator.Observers.NeedsTurns;
+        _waits is { IsWatching: true } || _cluster.Observers.NeedsTurns;
 
     /// <summary>The loop's statistics so far; may be one turn old.</summary>
     public LoopFigures Figures => new(
@@ -154,13 +154,13 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     /// <summary>Reads the cluster's state in a separate turn of the loop, after due timers have
     /// fired.</summary>
     /// <param name="read">Must be quick, change nothing and return an immutable value.</param>
-    public async ValueTask<T> ReadAsync<T>(Func<Cluster, T> read)
+    public async ValueTask<T> ReadAsync<T>(Func<ObservedCluster, T> read)
     {
         T result = default!; // set in the turn, unless the await throws
         await EnterAsync(new MailboxEntry { Read = StoreResult }).ConfigureAwait(false);
         return result;
 
-        void StoreResult(Cluster cluster)
+        void StoreResult(ObservedCluster cluster)
         {
             result = read(cluster);
         }
@@ -177,7 +177,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
             isPrepared = await ReadAsync(PrepareSome).ConfigureAwait(false);
         }
 
-        bool PrepareSome(Cluster cluster)
+        bool PrepareSome(ObservedCluster cluster)
         {
             preparation ??= new ViewPreparation(cluster.Simulator);
             return preparation.Step();
@@ -185,24 +185,26 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
     }
 
     /// <summary>Takes a snapshot, without keeping other commands waiting for long.</summary>
-    public async ValueTask<ClusterView> TakeViewAsync()
+    public async ValueTask<ObservedView> TakeViewAsync()
     {
         await PrepareViewAsync().ConfigureAwait(false);
         return await ReadAsync(cluster => cluster.View).ConfigureAwait(false);
     }
 
-    /// <inheritdoc cref="Cluster.ViewForConsole"/>
-    public async ValueTask<ClusterView> TakeConsoleViewAsync(string? described)
+    /// <inheritdoc cref="ObservedCluster.ViewForConsole"/>
+    public async ValueTask<ObservedView> TakeConsoleViewAsync(string? described)
     {
         await PrepareViewAsync().ConfigureAwait(false);
         var view =
             await ReadAsync(cluster => cluster.ViewForConsole(described)).ConfigureAwait(false);
         if (WriteFailures?.All is [_, ..] failures)
         {
-            view = view.WithWriteFailures(failures);
+            view = view with { WriteFailures = failures };
         }
 
-        return Notes?.Read(view.HasFramework) is [_, ..] notes ? view.With(notes) : view;
+        return Notes?.Read(view.HasFramework) is [_, ..] notes
+            ? view with { RequestNotes = notes }
+            : view;
     }
 
     /// <summary>Makes the simulator run the work that is due.</summary>
@@ -554,7 +556,7 @@ internal sealed class ClusterLoop : IThreadPoolWorkItem, IDisposable
 
         public Func<bool>? IsOfOwner { get; init; }
 
-        public Action<Cluster>? Read { get; init; }
+        public Action<ObservedCluster>? Read { get; init; }
     }
 }
 

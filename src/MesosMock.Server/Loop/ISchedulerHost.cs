@@ -29,7 +29,7 @@ internal interface ISchedulerHost
     /// <param name="view">The cluster now.</param>
     /// <param name="story">The story to replay; null for the story that failed.</param>
     /// <returns>Why a replay is not possible; null if a fresh cluster is about to start.</returns>
-    string? Replay(ClusterView view, long? story);
+    string? Replay(ObservedView view, long? story);
 
     /// <param name="keeps">Whether the expectation and the breakpoints stay.</param>
     /// <returns>Why a reset is not possible; null if a fresh cluster is about to start.</returns>

@@ -2,7 +2,7 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>The masters' states and the HTTP faults, for requests on any thread: most requests are
 /// answered without the loop.</summary>
-internal sealed class MasterWatch(Cluster cluster)
+internal sealed class MasterWatch(ObservedCluster cluster)
 {
     private readonly Lock _gate = new();
     private readonly MasterLifetime[] _lifetimes =

@@ -14,7 +14,7 @@ internal sealed class PendingWaits(JournalStore journal)
     private readonly List<PendingWait> _waits = [];
 
     /// <summary>Is called with the cluster after each turn; null for no observer.</summary>
-    public Action<Cluster>? Observer { get; set; }
+    public Action<ObservedCluster>? Observer { get; set; }
 
     public bool IsWatching => Observer is not null || HasWaits;
 
@@ -65,7 +65,7 @@ internal sealed class PendingWaits(JournalStore journal)
     }
 
     /// <summary>Completes the waits whose expression is true after a turn.</summary>
-    public void AfterTurn(Cluster cluster)
+    public void AfterTurn(ObservedCluster cluster)
     {
         Observer?.Invoke(cluster);
         if (!HasWaits)
@@ -84,13 +84,13 @@ internal sealed class PendingWaits(JournalStore journal)
                     continue;
                 }
 
-                if (!wait.TryBeginPoll(cluster.Simulator.Observers))
+                if (!wait.TryBeginPoll(cluster.Observers))
                 {
                     continue;
                 }
 
                 wait.ObserveEarlierFindings(cluster);
-                if (wait.Expression.IsMet(cluster.Simulator.Observers))
+                if (wait.Expression.IsMet(cluster.Observers))
                 {
                     wait.Complete(journal.Last);
                 }
@@ -201,7 +201,7 @@ internal sealed class PendingWait(WaitExpression expression, long after)
 
     /// <summary>Counts the findings so far, once. A finding is a state and not an event: without
     /// this, <c>not lint(error)</c> would hold despite an existing error.</summary>
-    public void ObserveEarlierFindings(Cluster cluster)
+    public void ObserveEarlierFindings(ObservedCluster cluster)
     {
         if (!NeedsFindings)
         {

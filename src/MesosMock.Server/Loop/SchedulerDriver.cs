@@ -2,7 +2,8 @@ namespace MesosMock.Server.Loop;
 
 /// <summary>Reports the state of the framework's process and probe to the observers, and forwards
 /// actions to the scheduler host. Only the loop's current runner may call this class.</summary>
-internal sealed class SchedulerDriver(ISchedulerHost host, Simulator simulator, LintDriver? lint)
+internal sealed class SchedulerDriver(
+    ISchedulerHost host, ObservedCluster cluster, LintDriver? lint)
 {
     private readonly FrameworkFlags? _flags = host.Flags.IsEmpty ? null : host.Flags;
 
@@ -16,7 +17,7 @@ internal sealed class SchedulerDriver(ISchedulerHost host, Simulator simulator, 
 
     public bool HasProcess => Watch.View is not null;
 
-    private SchedulerWatch Watch => simulator.Observers.Scheduler;
+    private SchedulerWatch Watch => cluster.Observers.Scheduler;
 
     public void Update()
     {
@@ -35,14 +36,14 @@ internal sealed class SchedulerDriver(ISchedulerHost host, Simulator simulator, 
         Watch.Played = host.Played;
         Watch.Update(view);
         Watch.Flags = _flags;
-        simulator.Observers.Probe = host.NewestProbe;
-        simulator.Observers.RealTime.Starved += host.TakeStarvedTime();
+        cluster.Observers.Probe = host.NewestProbe;
+        cluster.Observers.RealTime.Starved += host.TakeStarvedTime();
     }
 
     /// <inheritdoc cref="Takeover.NeedsProcesses"/>
     public void ListProcessesIfNeeded(Command? next)
     {
-        var takeover = simulator.Observers.Takeover;
+        var takeover = cluster.Observers.Takeover;
         if (takeover.NeedsProcesses(next))
         {
             takeover.OnProcesses(Watch.Name is null ? null : host.ListProcesses());
@@ -60,7 +61,7 @@ internal sealed class SchedulerDriver(ISchedulerHost host, Simulator simulator, 
         if (change != SchedulerChange.Resume)
         {
             var isKilled = change != SchedulerChange.Pause;
-            simulator.Observers.Linter?.OnProcessStopped(Watch.Name, isKilled);
+            cluster.Observers.Linter?.OnProcessStopped(Watch.Name, isKilled);
         }
 
         Update();
@@ -68,7 +69,7 @@ internal sealed class SchedulerDriver(ISchedulerHost host, Simulator simulator, 
     }
 
     /// <returns>Why the replay is refused; null if it has begun.</returns>
-    public string? Replay(long? story) => host.Replay(new ClusterView(simulator), story);
+    public string? Replay(long? story) => host.Replay(cluster.View, story);
 
     /// <returns>Why the reset is refused; null if it has begun.</returns>
     public string? Reset(bool keeps) => host.Reset(keeps);

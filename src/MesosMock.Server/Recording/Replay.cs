@@ -82,7 +82,7 @@ internal static class Replay
         };
     }
 
-    private static Cluster Create(ClusterOptions options, Instant start, IJournal journal)
+    private static ObservedCluster Create(ClusterOptions options, Instant start, IJournal journal)
     {
         try
         {
@@ -95,7 +95,7 @@ internal static class Replay
         }
     }
 
-    private static void DigestEffects(Cluster cluster, RunDigest digest)
+    private static void DigestEffects(ObservedCluster cluster, RunDigest digest)
     {
         List<Effect> effects = [];
         cluster.TakeEffects(effects);

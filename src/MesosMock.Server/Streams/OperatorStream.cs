@@ -35,7 +35,7 @@ internal sealed class OperatorStream(
     public void Begin(ClusterView cluster)
     {
         _hasBegun = true;
-        _snapshot = cluster.With(Rights);
+        _snapshot = cluster with { Rights = Rights };
         Enqueue(SnapshotPlaceholder);
         Enqueue(Heartbeat);
     }

@@ -5,11 +5,10 @@ using MesosMock.Protocol.V1.Scheduler;
 namespace MesosMock.Simulation;
 
 /// <summary>
-/// The only way from the simulator to the linter, the stories, the judge and the timeline. The
-/// simulator calls the methods, which return nothing, so no observer can change a run. The
-/// properties are for views, waits, the host and the observers themselves.
+/// Passes the simulator's notifications on to the linter, the stories, the judge and the timeline.
+/// The properties are for snapshots, waits, the host and the observers themselves.
 /// </summary>
-internal sealed class Observers
+internal sealed class Observers : IClusterObserver
 {
     private readonly RelatedActions _related;
     private readonly Judges _judges;
@@ -45,7 +44,7 @@ internal sealed class Observers
     public IClusterFacts Cluster { get; }
 
     /// <summary>The linter; null if it is off.</summary>
-    public Linter? Linter { get; set; }
+    public Linter? Linter { get; private set; }
 
     /// <summary>The history of schedulers' calls; null unless a test drives the mock.</summary>
     public CallHistory? History { get; set; }
@@ -94,6 +93,9 @@ internal sealed class Observers
     /// real time to pass.</summary>
     public bool NeedsTurns => Linter is { IsWatching: true } || Stories.NeedsTurns;
 
+    /// <summary>Starts a linter. Call it before the first command.</summary>
+    public Linter StartLinter(LintOptions options) => Linter = new Linter(this, options);
+
     public ServiceAccount ServicesOf(Framework framework) =>
         _services.GetValue(framework, static owner => new(owner));
 
@@ -138,8 +140,6 @@ internal sealed class Observers
         Stories.Poll();
     }
 
-    /// <summary>Tells the observers that a simulator command has arrived; it is the journal's
-    /// newest entry.</summary>
     public void OnCommand(Command command)
     {
         _commandEntry = Cluster.Journal.Last;
@@ -189,13 +189,9 @@ internal sealed class Observers
         }
     }
 
-    /// <param name="source">A new part of the configuration that injects failures.</param>
-    /// <param name="entry">The journal entry that announces it.</param>
     public void OnSourceConfigured(ConfiguredSource source, long entry) =>
         Stories.Begin(source, entry);
 
-    /// <summary>Tells the stories that a ratio, a rule or a fault is about to fail something.
-    /// </summary>
     public void OnFailureDue(FailureHit hit)
     {
         Timeline?.OnFailureDue(hit);
@@ -205,26 +201,21 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>Tells the stories whom a fault is about to hit.</summary>
     public void OnFiringDue(FaultRule rule, IReadOnlyList<FaultSubject> targets) =>
         Stories.Reach.BeforeFiring(rule, targets);
 
-    /// <summary>A fault has lost a launch, of which neither a task nor an update tells.</summary>
     public void OnLaunchLost(FaultRule rule)
     {
         Timeline?.OnLaunchLost();
         Stories.Reach.OnLaunchLost(rule);
     }
 
-    /// <summary>Tells the stories whom the running action is about to hit.</summary>
     public void OnTargetsChosen(IEnumerable<object> targets) => Stories.Reach.OnTargets(targets);
 
     public void OnTimerDue(Timer timer) => Linter?.Turn.Begin(timer);
 
     public void OnTimerFired() => Linter?.Turn.End();
 
-    /// <summary>Tells the observers that a simulator turn has ended: a command or a timer has had
-    /// all its effects, or time has passed.</summary>
     public void OnTurnEnded()
     {
         Silences.Update();
@@ -245,7 +236,6 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>Tells the simulator's observers that an action is about to run.</summary>
     public void OnAction(ActionInfo action)
     {
         _related.BeforeAction();
@@ -257,8 +247,6 @@ internal sealed class Observers
         Stories.BeforeAction(action);
     }
 
-    /// <param name="action">The action that has run.</param>
-    /// <param name="result">The action's result; null if it was refused.</param>
     public void OnActionEnded(ParsedAction action, ActionResult? result)
     {
         var repaired = result is { Facts.ChangesNothing: false }
@@ -286,7 +274,6 @@ internal sealed class Observers
         Awaited.AfterAction();
     }
 
-    /// <summary>Tells the linter that an injected fault has intercepted the current call.</summary>
     public void OnCallIntercepted() => Linter?.Turn.OnIntercepted();
 
     public void OnSubscribeInvalid(string streamId, RefusalKind kind) =>
@@ -305,11 +292,9 @@ internal sealed class Observers
         ServicesOf(task.Framework).OnLaunch(task, this);
     }
 
-    /// <summary>A framework has sent a KILL for a task that the master tracks.</summary>
     public void OnKillAsked(ClusterTask task) =>
         ServicesOf(task.Framework).OnKill(task, this);
 
-    /// <summary>The master has listed a task, or has changed its state.</summary>
     public void OnTaskChanged(ClusterTask task)
     {
         FinishedWork.OnTaskChanged(task);
@@ -323,7 +308,6 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>A task has ended or become unreachable.</summary>
     public void OnTaskOver(ClusterTask task, TaskStatusReason? reason)
     {
         var isFailure = task.State.IsFailure() && reason != TaskStatusReason.FrameworkRemoved;
@@ -333,7 +317,6 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>A real task has finished, and nobody has told it to.</summary>
     public void OnFinishedByItself(ClusterTask task)
     {
         var lessons = FinishedWork.Lessons;
@@ -344,10 +327,8 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>A real executor has finished a task after the mock had ended it.</summary>
     public void OnFinishedAnyway(ClusterTask task) => Jobs.OnState(task, TaskState.Finished);
 
-    /// <summary>The user has changed what the mock expects, or how long tasks run.</summary>
     public void OnExpectationChanged()
     {
         Health = HealthCondition.Of(Cluster, Health);
@@ -360,7 +341,6 @@ internal sealed class Observers
         Stories.OnExpectationChanged();
     }
 
-    /// <summary>The master no longer knows a task, and has sent no update about that.</summary>
     public void OnTaskUnknown(ClusterTask task)
     {
         Jobs.OnState(task, TaskState.Unknown);
@@ -368,7 +348,6 @@ internal sealed class Observers
         Timeline?.OnTaskUnknown(task);
     }
 
-    /// <summary>An agent's status, outage, drain or activation has changed.</summary>
     public void OnAgentChanged(Agent agent)
     {
         Jobs.OnAgentChanged(agent);
@@ -386,7 +365,6 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>A framework has declined an offer, or has let it expire.</summary>
     public void OnOfferUnused(Offer offer)
     {
         for (var i = 0; i < Stories.Followed.Count; i++)
@@ -398,8 +376,6 @@ internal sealed class Observers
     public void OnOperationDropped(OfferOperation operation, string reason) =>
         Linter?.Turn.OnDropped(operation, reason);
 
-    /// <summary>Tells the observers that the master has created an event, which faults may yet
-    /// change.</summary>
     public void OnEventMade(Event message)
     {
         Linter?.Turn.OnMade(message);
@@ -409,11 +385,8 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>Tells the linter that a breakpoint holds an event, which may be sent in a later
-    /// simulator turn.</summary>
     public void OnEventStopped(Event message) => Linter?.Turn.OnStopped(message);
 
-    /// <summary>The simulator has emitted an effect; it is the journal's newest entry.</summary>
     public void OnEffect(Effect effect)
     {
         Linter?.Turn.OnEffect(effect);
@@ -427,8 +400,6 @@ internal sealed class Observers
         }
     }
 
-    /// <summary>Reports that an event stream stays open at a master that is no longer the
-    /// leader.</summary>
     public void OnStreamDeposed(string streamId) =>
         Linter?.OnEnded(streamId, Cluster.Journal.Last, isByClient: false);
 }

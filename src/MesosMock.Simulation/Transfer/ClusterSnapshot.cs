@@ -7,7 +7,7 @@ namespace MesosMock.Simulation.Transfer;
 internal sealed record ClusterSnapshot
 {
     /// <summary>The snapshot of the cluster's state.</summary>
-    public required ClusterView View { get; init; }
+    public required ObservedView View { get; init; }
 
     /// <summary>New entries of the journal, oldest first; some may be left out.</summary>
     public IReadOnlyList<JournalEntry> Journal { get; init; } = [];
@@ -23,7 +23,7 @@ internal sealed record ClusterSnapshot
 
     internal static ClusterSnapshot Copy(ViewCodec codec, ClusterSnapshot? source) => new()
     {
-        View = codec.Shared(Shapes.Cluster, source?.View),
+        View = codec.Shared(Shapes.Observed, source?.View),
         Journal = codec.List(source?.Journal, RecordCopies.Of),
         Totals = codec.Part(source?.Totals ?? default, TrafficCopies.Of),
         TrafficMissed = codec.Number(source?.TrafficMissed),

@@ -13,28 +13,23 @@ internal static class Shapes
 
     public static readonly Shape<ClusterSnapshot> Snapshot = new(ClusterSnapshot.Copy);
 
-    public static readonly Shape<ClusterView> Cluster =
-        new((codec, view) => new ClusterView(codec, view));
+    public static readonly Shape<ObservedView> Observed = new(ViewCopies.CopyObserved);
 
-    public static readonly Shape<FrameworkView> Framework =
-        new((codec, view) => new FrameworkView(codec, view));
+    public static readonly Shape<ClusterView> Cluster = new(ViewCopies.CopyCluster);
 
-    public static readonly Shape<AgentView> Agent =
-        new((codec, view) => new AgentView(codec, view));
+    public static readonly Shape<FrameworkView> Framework = new(ViewCopies.CopyFramework);
 
-    public static readonly Shape<TaskView> Task = new((codec, view) => new TaskView(codec, view));
+    public static readonly Shape<AgentView> Agent = new(ViewCopies.CopyAgent);
 
-    public static readonly Shape<OfferView> Offer =
-        new((codec, view) => new OfferView(codec, view));
+    public static readonly Shape<TaskView> Task = new(ViewCopies.CopyTask);
 
-    public static readonly Shape<ExecutorView> Executor =
-        new((codec, view) => new ExecutorView(codec, view));
+    public static readonly Shape<OfferView> Offer = new(ViewCopies.CopyOffer);
 
-    public static readonly Shape<OperationView> Operation =
-        new((codec, view) => new OperationView(codec, view));
+    public static readonly Shape<ExecutorView> Executor = new(ViewCopies.CopyExecutor);
 
-    public static readonly Shape<InverseOfferView> InverseOffer =
-        new((codec, view) => new InverseOfferView(codec, view));
+    public static readonly Shape<OperationView> Operation = new(ViewCopies.CopyOperation);
+
+    public static readonly Shape<InverseOfferView> InverseOffer = new(ViewCopies.CopyInverseOffer);
 
     public static readonly Shape<string> Name = new((codec, one) => codec.Text(one));
 

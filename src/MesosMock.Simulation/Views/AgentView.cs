@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
@@ -6,18 +7,21 @@ namespace MesosMock.Simulation.Views;
 /// A snapshot of one agent and everything on it. Immutable. Snapshots of the cluster share the same
 /// object as long as nothing of it changes.
 /// </summary>
-internal sealed partial class AgentView : HolderView
+internal sealed class AgentView : HolderView
 {
     // The most agents whose unknown tasks a snapshot lists. A master failover makes all tasks
     // unknown at once, far more than a screen can show.
     private const int ListingAgentsMax = 200;
     private const int UnknownTasksMax = 50;
 
-    private readonly AgentOutageKind? _outage;
+    internal AgentView()
+    {
+    }
 
+    [SetsRequiredMembers]
     internal AgentView(Agent agent)
     {
-        _outage = agent.Outage?.Kind;
+        OutageKind = agent.Outage?.Kind;
         IsOutOfContact = agent.IsOutOfContact;
         TimesOutAt = agent.TimesOutAt;
         IsReplaced = agent.IsReplaced;
@@ -59,50 +63,52 @@ internal sealed partial class AgentView : HolderView
         }
     }
 
+    internal required AgentOutageKind? OutageKind { get; init; }
+
     /// <summary>How many of the agent's tasks no master knows, as after a failover. They still run,
     /// unless the agent <see cref="IsOutOfContact"/>.</summary>
-    internal int UnknownTaskCount { get; }
+    internal required int UnknownTaskCount { get; init; }
 
     /// <summary>The first few of those tasks, as a master last saw them.</summary>
-    internal ViewList<TaskView> UnknownTasks { get; }
+    internal required ViewList<TaskView> UnknownTasks { get; init; }
 
     /// <inheritdoc cref="Agent.IsOutOfContact"/>
-    internal bool IsOutOfContact { get; }
+    internal required bool IsOutOfContact { get; init; }
 
     /// <inheritdoc cref="Agent.TimesOutAt"/>
-    internal Instant? TimesOutAt { get; }
+    internal required Instant? TimesOutAt { get; init; }
 
     /// <inheritdoc cref="Agent.IsReplaced"/>
-    internal bool IsReplaced { get; }
+    internal required bool IsReplaced { get; init; }
 
     /// <summary>Whether the agent is removed, or its host is back under a new id.</summary>
     internal bool HasLeft => Status == AgentStatus.Removed || IsReplaced;
 
     /// <summary>What the agent registered with: hostname, port, resources, and so on.</summary>
-    public AgentInfo Info { get; }
+    public required AgentInfo Info { get; init; }
 
     /// <summary>The agent's id.</summary>
-    public AgentId Id { get; }
+    public required AgentId Id { get; init; }
 
     /// <summary>The agent's host name.</summary>
     public string Hostname => Info.Hostname;
 
     /// <summary>The agent's own address.</summary>
-    public string Ip { get; }
+    public required string Ip { get; init; }
 
     /// <summary>The port of the agent's process.</summary>
     public int Port => Info.Port;
 
     /// <summary>The agent's process as <c>pid</c> in a master's answers.</summary>
-    public string ProcessId { get; }
+    public required string ProcessId { get; init; }
 
     /// <summary>When the agent's outage ends by itself; null without one, or for never.</summary>
-    public Instant? ReturnsAt { get; }
+    public required Instant? ReturnsAt { get; init; }
 
     /// <summary>The agent's status in the master.</summary>
-    public AgentStatus Status { get; }
+    public required AgentStatus Status { get; init; }
 
-    internal AgentCondition Condition => AgentConditions.Of(this, _outage);
+    internal AgentCondition Condition => AgentConditions.Of(this, OutageKind);
 
     /// <summary>Whether the master lists the agent, connected or not.</summary>
     public bool IsRegistered => Status is AgentStatus.Registered or AgentStatus.Disconnected;
@@ -116,19 +122,19 @@ internal sealed partial class AgentView : HolderView
     public bool IsActive => IsConnected && !IsDeactivated;
 
     /// <summary>Whether an operator deactivated the agent, directly or by draining it.</summary>
-    public bool IsDeactivated { get; }
+    public required bool IsDeactivated { get; init; }
 
     /// <summary>Whether a partition drops the agent's traffic; the master does not know until pings
     /// are missed.</summary>
-    public bool IsPartitioned { get; }
+    public required bool IsPartitioned { get; init; }
 
     /// <summary>Whether a user withholds the agent from offers; Mesos has no such state.</summary>
-    public bool IsWithheld { get; }
+    public required bool IsWithheld { get; init; }
 
     /// <summary>
     /// The agent's drain, from DRAIN_AGENT until it is reactivated; null without one.
     /// </summary>
-    public Drain? Drain { get; }
+    public required Drain? Drain { get; init; }
 
     /// <summary>
     /// When the master told the agent to drain; null if it does not know. The time is not in the
@@ -139,29 +145,29 @@ internal sealed partial class AgentView : HolderView
         Drain is { } drain && drain.StartedAt >= RegisteredAt ? drain.StartedAt : null;
 
     /// <summary>When the agent registered, or re-registered after it was unreachable.</summary>
-    public Instant RegisteredAt { get; }
+    public required Instant RegisteredAt { get; init; }
 
     /// <summary>When the agent re-registered; null if it never did.</summary>
-    public Instant? ReregisteredAt { get; }
+    public required Instant? ReregisteredAt { get; init; }
 
     /// <summary>When the agent became unreachable; null unless it is unreachable.</summary>
-    public Instant? UnreachableAt { get; }
+    public required Instant? UnreachableAt { get; init; }
 
     /// <summary>The scheduled maintenance of the agent's machine; null if there is none.</summary>
-    public Unavailability? Unavailability { get; }
+    public required Unavailability? Unavailability { get; init; }
 
     /// <summary>All of the agent's resources, including reservations and volumes.</summary>
-    public ResourcesView Total { get; }
+    public required ResourcesView Total { get; init; }
 
     /// <summary>The resources temporarily missing from <see cref="Total"/>; null if none
     /// are.</summary>
-    internal ResourceLoss? Loss { get; }
+    internal required ResourceLoss? Loss { get; init; }
 
     /// <summary>
     /// Resources that are neither offered nor used. With infinite capacity, only resources that
     /// exist once, such as reservations and ports: the rest is offered to each framework in full.
     /// </summary>
-    public ResourcesView Unallocated { get; }
+    public required ResourcesView Unallocated { get; init; }
 
     private static bool IsUnknownToMaster(ClusterTask task)
     {

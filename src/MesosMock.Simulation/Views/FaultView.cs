@@ -1,22 +1,24 @@
 using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
 /// <summary>A snapshot of a fault rule. Immutable.</summary>
-internal sealed partial class FaultView
+internal sealed class FaultView
 {
-    private readonly ImmutableHashSet<(FrameworkId Framework, int Replica)> _replicas;
-    private readonly ImmutableHashSet<(FrameworkId Framework, string Name)> _successors;
+    internal FaultView()
+    {
+    }
 
+    [SetsRequiredMembers]
     internal FaultView(FaultRule rule)
     {
-        _replicas = rule.Replicas;
-        _successors = rule.Names;
+        Replicas = rule.Replicas;
+        Successors = rule.Names;
         Number = rule.Number;
         FaultId = rule.Options.Fault;
         Selector = rule.Target;
-        Target = rule.Target?.ToString();
         State = rule.State;
         Probability = rule.Options.Probability;
         Opportunities = rule.Opportunities;
@@ -27,11 +29,16 @@ internal sealed partial class FaultView
         Name = rule.Name;
     }
 
+    internal required ImmutableHashSet<(FrameworkId Framework, int Replica)> Replicas { get; init; }
+
+    internal required ImmutableHashSet<(FrameworkId Framework, string Name)>
+        Successors { get; init; }
+
     /// <summary>Whether the rule was armed or fired, and no longer acts.</summary>
-    internal bool HasRunOut { get; }
+    internal required bool HasRunOut { get; init; }
 
     /// <inheritdoc cref="FaultRule.Name"/>
-    internal string Name { get; }
+    internal required string Name { get; init; }
 
     /// <summary>Whether the fault rule applies to a task, as its target or a replacement
     /// task.</summary>
@@ -44,37 +51,37 @@ internal sealed partial class FaultView
             return true;
         }
 
-        return _replicas.Contains((task.FrameworkId, task.Replica))
-            || _successors.Contains((task.FrameworkId, task.Info.Name));
+        return Replicas.Contains((task.FrameworkId, task.Replica))
+            || Successors.Contains((task.FrameworkId, task.Info.Name));
     }
 
     /// <summary>The fault rule's number.</summary>
-    public int Number { get; }
+    public required int Number { get; init; }
 
     /// <summary>The catalogue id of the rule's fault.</summary>
-    public string FaultId { get; }
+    public required string FaultId { get; init; }
 
     /// <summary>The rule's target; null for everything that its fault applies to.</summary>
-    public Selector? Selector { get; }
+    public required Selector? Selector { get; init; }
 
     /// <summary>The fault rule's target selector as text.</summary>
-    public string? Target { get; }
+    public string? Target => field ??= Selector?.ToString();
 
     /// <summary>Whether the fault rule is armed, spent, healed and so on.</summary>
-    public FaultState State { get; }
+    public required FaultState State { get; init; }
 
     /// <summary>Probability that the fault rule fires at each opportunity.</summary>
-    public double Probability { get; }
+    public required double Probability { get; init; }
 
     /// <summary>How often the fault rule could have fired since it was armed.</summary>
-    public long Opportunities { get; }
+    public required long Opportunities { get; init; }
 
     /// <summary>How often the rule fired since it was armed, including dry runs.</summary>
-    public long Fired { get; }
+    public required long Fired { get; init; }
 
     /// <summary>When the fault rule heals by itself; null for never.</summary>
-    public Instant? HealsAt { get; }
+    public required Instant? HealsAt { get; init; }
 
     /// <summary>The fault's own parameters as text.</summary>
-    public IReadOnlyList<KeyValuePair<string, string>> Parameters { get; }
+    public required IReadOnlyList<KeyValuePair<string, string>> Parameters { get; init; }
 }

@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -7,8 +8,13 @@ namespace MesosMock.Simulation.Views;
 /// A snapshot of one framework and everything it has. Immutable. Snapshots of the cluster share the
 /// same object as long as nothing of it changes. Its lists have a defined order, oldest first.
 /// </summary>
-internal sealed partial class FrameworkView : HolderView
+internal sealed class FrameworkView : HolderView
 {
+    internal FrameworkView()
+    {
+    }
+
+    [SetsRequiredMembers]
     internal FrameworkView(Framework framework)
     {
         Id = framework.Id;
@@ -41,14 +47,14 @@ internal sealed partial class FrameworkView : HolderView
     }
 
     /// <summary>The framework's id.</summary>
-    public FrameworkId Id { get; }
+    public required FrameworkId Id { get; init; }
 
     /// <summary>What the framework subscribed with: name, user, roles, and so on.</summary>
-    public FrameworkInfo Info { get; }
+    public required FrameworkInfo Info { get; init; }
 
     /// <summary>The <c>Mesos-Stream-Id</c> of the framework's stream; null while it has
     /// none.</summary>
-    public string? StreamId { get; }
+    public required string? StreamId { get; init; }
 
     /// <summary>Whether the framework's scheduler is connected.</summary>
     public bool IsConnected => StreamId is not null;
@@ -59,56 +65,56 @@ internal sealed partial class FrameworkView : HolderView
     public bool IsActive => IsConnected;
 
     /// <summary>Whether offers to the framework were stopped on purpose.</summary>
-    public bool IsStarved { get; }
+    public required bool IsStarved { get; init; }
 
     /// <summary>Whether a new master knows the framework only from the agents.</summary>
-    public bool IsRecovered { get; }
+    public required bool IsRecovered { get; init; }
 
     /// <summary>When the framework first subscribed with this master; the Unix epoch until
     /// then.</summary>
-    public Instant RegisteredAt { get; }
+    public required Instant RegisteredAt { get; init; }
 
     /// <summary>When the framework last subscribed; the time of its first subscription if there was
     /// no other.</summary>
-    public Instant ReregisteredAt { get; }
+    public required Instant ReregisteredAt { get; init; }
 
     /// <summary>When the framework was removed; null while it is known.</summary>
-    public Instant? UnregisteredAt { get; }
+    public required Instant? UnregisteredAt { get; init; }
 
     /// <summary>When the framework's scheduler disconnected; null while it is connected.</summary>
-    public Instant? DisconnectedAt { get; }
+    public required Instant? DisconnectedAt { get; init; }
 
     /// <summary>
     /// When the framework is removed unless it subscribes again: its failover timeout. Null while
     /// it is connected, and after a master failover, since the new master has no such limit.
     /// </summary>
-    public Instant? ExpiresAt { get; }
+    public required Instant? ExpiresAt { get; init; }
 
     /// <summary>Whether the framework is a background framework of the mock.</summary>
-    public bool IsPhantom { get; }
+    public required bool IsPhantom { get; init; }
 
     /// <summary>
     /// The framework's constraints on agents in offers; null if it never set any.
     /// </summary>
-    public OfferConstraints? OfferConstraints { get; }
+    public required OfferConstraints? OfferConstraints { get; init; }
 
     /// <summary>The roles that the framework is subscribed to, in its own order.</summary>
-    public IReadOnlyList<FrameworkRoleView> Roles { get; }
+    public required IReadOnlyList<FrameworkRoleView> Roles { get; init; }
 
     /// <summary>How many of <see cref="HolderView.Tasks"/> have not ended.</summary>
-    public int LivingTasks { get; }
+    public required int LivingTasks { get; init; }
 
     /// <summary>How many of the framework's tasks are in TASK_RUNNING.</summary>
-    internal int RunningTasks { get; }
+    internal required int RunningTasks { get; init; }
 
     /// <summary>Tasks that became unreachable with their agent; limited in number.</summary>
-    public ViewList<TaskView> UnreachableTasks { get; }
+    public required ViewList<TaskView> UnreachableTasks { get; init; }
 
     /// <summary>Tasks that ended; limited in number.</summary>
-    public ViewList<TaskView> CompletedTasks { get; }
+    public required ViewList<TaskView> CompletedTasks { get; init; }
 
     /// <inheritdoc cref="Framework.IsCopied"/>
-    internal bool IsCopied { get; }
+    internal required bool IsCopied { get; init; }
 
     /// <inheritdoc cref="Framework.HasSubscribed"/>
     internal bool HasSubscribed => !IsPhantom && !IsCopied;

@@ -11,20 +11,20 @@ internal abstract class HolderView
     /// The tasks that the master tracks on registered agents, terminal but unacknowledged ones
     /// included.
     /// </summary>
-    public ViewList<TaskView> Tasks { get; private protected init; }
+    public ViewList<TaskView> Tasks { get; init; }
 
     /// <summary>The custom and default executors that the master lists.</summary>
-    public ViewList<ExecutorView> Executors { get; private protected init; }
+    public ViewList<ExecutorView> Executors { get; init; }
 
     /// <summary>The operations that are not acknowledged yet; the master lists those of registered
     /// agents.</summary>
-    public ViewList<OperationView> Operations { get; private protected init; }
+    public ViewList<OperationView> Operations { get; init; }
 
     /// <summary>The outstanding offers to a framework, or of an agent's resources.</summary>
-    public ViewList<OfferView> Offers { get; private protected init; }
+    public ViewList<OfferView> Offers { get; init; }
 
     /// <summary>The outstanding inverse offers to a framework, or for an agent.</summary>
-    public ViewList<InverseOfferView> InverseOffers { get; private protected init; }
+    public ViewList<InverseOfferView> InverseOffers { get; init; }
 
     /// <summary>
     /// Resources that tasks and executors use, by role; roles that use none are missing. Computed

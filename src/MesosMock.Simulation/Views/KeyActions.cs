@@ -13,22 +13,23 @@ internal sealed record NextUndo(long Sequence, string Label, string BriefLabel);
 /// </summary>
 internal static class KeyActions
 {
-    public static NextUndo? FindNextUndo(Simulator simulator) =>
-        FindNewestActive(simulator) is { } past
+    public static NextUndo? FindNextUndo(ObservedCluster cluster) =>
+        FindNewestActive(cluster) is { } past
             ? new(
                 past.Result.Sequence,
-                UndoText.LabelOf(past, simulator),
+                UndoText.LabelOf(past, cluster.Simulator),
                 UndoText.BriefLabelOf(past))
             : null;
 
     /// <summary>Chooses the line to run for a key. An undo takes back the newest action that still
     /// acts, and a failure that would add nothing is refused.</summary>
     /// <returns>That line, and the reply instead if nothing is to run.</returns>
-    public static (string Line, CallReply? Refusal) Choose(string line, Simulator simulator)
+    public static (string Line, CallReply? Refusal) Choose(string line, ObservedCluster cluster)
     {
+        var simulator = cluster.Simulator;
         if (line == UndoAction.Name)
         {
-            return FindNewestActive(simulator) is { } past
+            return FindNewestActive(cluster) is { } past
                 ? ($"{UndoAction.Name} {past.Result.Sequence}", null)
                 : (line, RefuseUndo(simulator.Actions.History.Newest));
         }
@@ -62,11 +63,11 @@ internal static class KeyActions
             : null;
     }
 
-    private static PastAction? FindNewestActive(Simulator simulator)
+    private static PastAction? FindNewestActive(ObservedCluster cluster)
     {
-        var state = simulator.Observers.Scheduler.View?.State;
+        var state = cluster.Observers.Scheduler.View?.State;
         var isProcessDecided = false;
-        foreach (var past in simulator.Actions.History.NewestFirst)
+        foreach (var past in cluster.Simulator.Actions.History.NewestFirst)
         {
             if (past.IsActive || (!isProcessDecided && StopsProcess(past, state)))
             {

@@ -1,18 +1,21 @@
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
 /// <summary>An outstanding offer. Immutable.</summary>
-internal sealed partial class OfferView
+internal sealed class OfferView
 {
-    private readonly AgentInfo _agent;
-    private readonly Url _url;
+    internal OfferView()
+    {
+    }
 
+    [SetsRequiredMembers]
     internal OfferView(Offer offer)
     {
-        _agent = offer.Agent.Info;
-        _url = offer.Agent.Url;
+        AgentInfo = offer.Agent.Info;
+        Url = offer.Agent.Url;
         Id = offer.Id;
         MadeAt = offer.MadeAt;
         FrameworkId = offer.Framework.Id;
@@ -23,31 +26,35 @@ internal sealed partial class OfferView
         Unavailability = offer.Unavailability;
     }
 
+    internal required AgentInfo AgentInfo { get; init; }
+
+    internal required Url Url { get; init; }
+
     /// <summary>The offer's id.</summary>
-    public OfferId Id { get; }
+    public required OfferId Id { get; init; }
 
     /// <summary>When the offer was made.</summary>
-    public Instant MadeAt { get; }
+    public required Instant MadeAt { get; init; }
 
     /// <summary>The framework that the offer was made to.</summary>
-    public FrameworkId FrameworkId { get; }
+    public required FrameworkId FrameworkId { get; init; }
 
     /// <summary>The agent whose resources are offered.</summary>
-    public AgentId AgentId { get; }
+    public required AgentId AgentId { get; init; }
 
-    internal string Hostname => _agent.Hostname;
+    internal string Hostname => AgentInfo.Hostname;
 
     /// <summary>The role that the resources are offered to.</summary>
-    public string Role { get; }
+    public required string Role { get; init; }
 
     /// <summary>The offered resources.</summary>
-    public ResourcesView Resources { get; }
+    public required ResourcesView Resources { get; init; }
 
     /// <summary>The framework's executors on the agent when the offer was made.</summary>
-    public Repeated<ExecutorId> ExecutorIds { get; }
+    public required Repeated<ExecutorId> ExecutorIds { get; init; }
 
     /// <summary>The maintenance scheduled when the offer was made; null without one.</summary>
-    public Unavailability? Unavailability { get; }
+    public required Unavailability? Unavailability { get; init; }
 
     /// <summary>
     /// The master's own record of the offer as a v1 message: always with allocation, never
@@ -58,11 +65,11 @@ internal sealed partial class OfferView
         Id = Id,
         FrameworkId = FrameworkId,
         AgentId = AgentId,
-        Hostname = _agent.Hostname,
-        Url = _url,
-        Domain = _agent.Domain,
+        Hostname = AgentInfo.Hostname,
+        Url = Url,
+        Domain = AgentInfo.Domain,
         Resources = Resources.Set.ToWire(new ResourceFormat(Role, HasRefinement: true)),
-        Attributes = _agent.Attributes,
+        Attributes = AgentInfo.Attributes,
         ExecutorIds = ExecutorIds,
         Unavailability = Unavailability,
         AllocationInfo = new() { Role = Role },
@@ -71,8 +78,13 @@ internal sealed partial class OfferView
 
 /// <summary>An outstanding inverse offer: a request that a framework vacate an agent.
 /// Immutable.</summary>
-internal sealed partial class InverseOfferView
+internal sealed class InverseOfferView
 {
+    internal InverseOfferView()
+    {
+    }
+
+    [SetsRequiredMembers]
     internal InverseOfferView(InverseOffer offer)
     {
         MadeAt = offer.MadeAt;
@@ -90,7 +102,7 @@ internal sealed partial class InverseOfferView
     public OfferId Id => Record.Id;
 
     /// <summary>When the inverse offer was made.</summary>
-    public Instant MadeAt { get; }
+    public required Instant MadeAt { get; init; }
 
     /// <summary>The framework that received the inverse offer; a master always sets this
     /// field.</summary>
@@ -104,5 +116,5 @@ internal sealed partial class InverseOfferView
     public Unavailability Unavailability => Record.Unavailability;
 
     /// <summary>The inverse offer as a v1 message, as its framework received it.</summary>
-    public WireInverseOffer Record { get; }
+    public required WireInverseOffer Record { get; init; }
 }

@@ -1,10 +1,16 @@
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Simulation.Views;
 
 /// <summary>An operation on resources that the master tracks. Immutable.</summary>
-internal sealed partial class OperationView
+internal sealed class OperationView
 {
+    internal OperationView()
+    {
+    }
+
+    [SetsRequiredMembers]
     internal OperationView(ClusterOperation operation)
     {
         Key = operation.Key;
@@ -16,20 +22,20 @@ internal sealed partial class OperationView
     }
 
     /// <summary>The master's own key of the operation: a UUID in text form.</summary>
-    public string Key { get; }
+    public required string Key { get; init; }
 
     /// <summary>The framework that requested the operation; null if an operator did.</summary>
-    public FrameworkId? FrameworkId { get; }
+    public required FrameworkId? FrameworkId { get; init; }
 
     /// <summary>The agent that carries out the operation.</summary>
-    public AgentId AgentId { get; }
+    public required AgentId AgentId { get; init; }
 
     /// <summary>The operation itself, with the id that the framework gave it.</summary>
-    public OfferOperation Info { get; }
+    public required OfferOperation Info { get; init; }
 
     /// <summary>The operation's latest status.</summary>
-    public OperationStatus LatestStatus { get; }
+    public required OperationStatus LatestStatus { get; init; }
 
     /// <summary>The master's UUID of the operation, as a v1 message.</summary>
-    public Uuid Uuid { get; }
+    public required Uuid Uuid { get; init; }
 }

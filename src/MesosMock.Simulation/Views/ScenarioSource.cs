@@ -4,7 +4,7 @@ namespace MesosMock.Simulation.Views;
 /// <param name="Path">The file, as it was typed.</param>
 /// <param name="View">The cluster now.</param>
 /// <param name="Marked">The numbers of the entries to take; empty for all.</param>
-internal sealed record ScenarioSource(string Path, ClusterView View, IReadOnlySet<long> Marked)
+internal sealed record ScenarioSource(string Path, ObservedView View, IReadOnlySet<long> Marked)
 {
     /// <summary>The one story to export as a scenario, whatever the user has marked; null for
     /// none.</summary>

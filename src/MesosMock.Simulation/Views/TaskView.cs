@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 
@@ -7,11 +8,13 @@ namespace MesosMock.Simulation.Views;
 /// A snapshot of one task as the master knows it. Immutable. Snapshots of the cluster share the
 /// same object as long as the task does not change.
 /// </summary>
-internal sealed partial class TaskView
+internal sealed class TaskView
 {
-    private readonly double[]? _firstTimes;
-    private readonly IReadOnlyList<ReportedState> _earlier;
+    internal TaskView()
+    {
+    }
 
+    [SetsRequiredMembers]
     internal TaskView(ClusterTask task)
     {
         Info = task.Info;
@@ -24,8 +27,8 @@ internal sealed partial class TaskView
         User = task.User;
         State = task.State;
         Statuses = task.Statuses;
-        _firstTimes = task.FirstTimes;
-        _earlier = task.Earlier;
+        FirstTimes = task.FirstTimes;
+        Earlier = task.Earlier;
         StatusUpdateState = task.StatusUpdateState;
         StatusUpdateUuid = task.StatusUpdateUuid;
         HoldsResources = task.HoldsResources;
@@ -34,63 +37,67 @@ internal sealed partial class TaskView
         HasTwin = task.HasTwin;
     }
 
+    internal required double[]? FirstTimes { get; init; }
+
+    internal required IReadOnlyList<ReportedState> Earlier { get; init; }
+
     /// <inheritdoc cref="TaskLabel.HasTwin"/>
-    internal bool HasTwin { get; }
+    internal required bool HasTwin { get; init; }
 
     internal TaskLabel Label => new(Id.Value, Info.Name, HasTwin);
 
     /// <summary>The number that the task shares with its replacements.</summary>
-    internal int Replica { get; }
+    internal required int Replica { get; init; }
 
     /// <summary>What the scheduler launched: name, labels, checks, container and so on.</summary>
-    public TaskInfo Info { get; }
+    public required TaskInfo Info { get; init; }
 
     /// <summary>The task's id; unique among the live tasks of its framework.</summary>
     public TaskId Id => Info.TaskId;
 
     /// <summary>The framework that launched the task.</summary>
-    public FrameworkId FrameworkId { get; }
+    public required FrameworkId FrameworkId { get; init; }
 
     /// <summary>The agent that the task was launched on.</summary>
-    public AgentId AgentId { get; }
+    public required AgentId AgentId { get; init; }
 
     /// <summary>The task's custom or default executor; null for a command task.</summary>
-    public ExecutorId? ExecutorId { get; }
+    public required ExecutorId? ExecutorId { get; init; }
 
     /// <summary>When the task's framework launched it.</summary>
-    public Instant LaunchedAt { get; }
+    public required Instant LaunchedAt { get; init; }
 
     /// <summary>The role that the task's resources are allocated to.</summary>
-    public string Role { get; }
+    public required string Role { get; init; }
 
     /// <summary>
     /// The task's resources; <see cref="HoldsResources"/> tells if they are in use.
     /// </summary>
-    public ResourcesView Resources { get; }
+    public required ResourcesView Resources { get; init; }
 
     /// <summary>The user in the task's command; null if there is none.</summary>
-    public string? User { get; }
+    public required string? User { get; init; }
 
     /// <summary>The newest state that the master knows.</summary>
-    public TaskState State { get; }
+    public required TaskState State { get; init; }
 
     /// <summary>The statuses that the master received, one per state, oldest first.</summary>
-    public Repeated<TaskStatusInfo> Statuses { get; }
+    public required Repeated<TaskStatusInfo> Statuses { get; init; }
 
     /// <summary>The state of the last forwarded update that had a uuid; null until there is
     /// one.</summary>
-    public TaskState? StatusUpdateState { get; }
+    public required TaskState? StatusUpdateState { get; init; }
 
     /// <summary>The uuid of the last forwarded update that had a uuid; null until there is
     /// one.</summary>
-    public Bytes? StatusUpdateUuid { get; }
+    public required Bytes? StatusUpdateUuid { get; init; }
 
     /// <summary>Whether the task's resources count as used.</summary>
-    public bool HoldsResources { get; }
+    public required bool HoldsResources { get; init; }
 
     /// <summary>The process of the task or of its custom executor; null if it is simulated.
     /// </summary>
-    internal ProcessView? Process { get; }
+    internal required ProcessView? Process { get; init; }
 
     /// <summary>
     /// The task's states, oldest first, with those that the master has forgotten.
@@ -101,16 +108,16 @@ internal sealed partial class TaskView
         {
             var current = Statuses.Select(
                 (status, index) => new ReportedState(status, ReachedAt(index)));
-            if (_earlier.Count == 0)
+            if (Earlier.Count == 0)
             {
                 return [.. current];
             }
 
             // The task's earlier history and the master's statuses may overlap, so only statuses
             // after the end of that history are added.
-            var lastEarlier = _earlier[^1];
+            var lastEarlier = Earlier[^1];
             var later = current.Where(state => state.Follows(lastEarlier));
-            return [.. _earlier, .. later];
+            return [.. Earlier, .. later];
         }
     }
 
@@ -121,7 +128,7 @@ internal sealed partial class TaskView
     /// <param name="index">The index of the status.</param>
     public Instant ReachedAt(int index)
     {
-        var seconds = _firstTimes?[index] ?? Statuses[index].Timestamp;
+        var seconds = FirstTimes?[index] ?? Statuses[index].Timestamp;
         return Instant.Epoch + TimeSpan.FromSeconds(seconds ?? 0);
     }
 
@@ -145,8 +152,13 @@ internal sealed record ReportedState(TaskStatusInfo Status, Instant Time)
 }
 
 /// <summary>A custom or default executor that the master lists. Immutable.</summary>
-internal sealed partial class ExecutorView
+internal sealed class ExecutorView
 {
+    internal ExecutorView()
+    {
+    }
+
+    [SetsRequiredMembers]
     internal ExecutorView(Executor executor)
     {
         Info = executor.Info;
@@ -157,20 +169,20 @@ internal sealed partial class ExecutorView
     }
 
     /// <summary>The ExecutorInfo that the scheduler launched the executor with.</summary>
-    public ExecutorInfo Info { get; }
+    public required ExecutorInfo Info { get; init; }
 
     /// <summary>The executor's id.</summary>
     public ExecutorId Id => Info.ExecutorId;
 
     /// <summary>The executor's framework.</summary>
-    public FrameworkId FrameworkId { get; }
+    public required FrameworkId FrameworkId { get; init; }
 
     /// <summary>The agent that the executor runs on.</summary>
-    public AgentId AgentId { get; }
+    public required AgentId AgentId { get; init; }
 
     /// <summary>The role that the executor's resources are allocated to.</summary>
-    public string Role { get; }
+    public required string Role { get; init; }
 
     /// <summary>The executor's resources, without those of its tasks.</summary>
-    public ResourcesView Resources { get; }
+    public required ResourcesView Resources { get; init; }
 }

@@ -1,13 +1,13 @@
 namespace MesosMock.Simulation.Views;
 
 /// <summary>Finds the labels of tasks of which a console has only the ids.</summary>
-internal sealed class ViewLabels(ClusterView view)
+internal sealed class ViewLabels(ObservedView view)
 {
     // A menu asks for the same task once for each entry, and a search reads all tasks.
     private readonly Dictionary<string, TaskLabel> _found = [];
     private readonly Dictionary<string, string?> _owners = [];
 
-    public ClusterView View => view;
+    public ObservedView View => view;
 
     /// <summary>The name of a task's framework, if the cluster has several; else null.</summary>
     /// <param name="task">The task's id.</param>

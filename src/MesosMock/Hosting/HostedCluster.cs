@@ -239,9 +239,9 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         await _mock.DisposeAsync();
     }
 
-    private ClusterResults ReadResults(Cluster cluster, bool isTest)
+    private ClusterResults ReadResults(ObservedCluster cluster, bool isTest)
     {
-        var observers = cluster.Simulator.Observers;
+        var observers = cluster.Observers;
 
         // This polls the judges, so it comes before the stories.
         var health = isTest ? observers.ObserveHealth() : [];
@@ -412,9 +412,9 @@ internal sealed partial class HostedCluster : IAsyncDisposable
             }
         }
 
-        static bool IsStopped(Cluster cluster) => cluster.Simulator.Breakpoints.IsStopped;
+        static bool IsStopped(ObservedCluster cluster) => cluster.Simulator.Breakpoints.IsStopped;
 
-        static bool IsStoppedWithoutHit(Cluster cluster) =>
+        static bool IsStoppedWithoutHit(ObservedCluster cluster) =>
             cluster.Simulator.Breakpoints is { IsStopped: true, Current: null };
     }
 
@@ -439,8 +439,8 @@ internal sealed partial class HostedCluster : IAsyncDisposable
         }
     }
 
-    private static bool HasSubscriber(Cluster cluster) =>
-        cluster.Simulator.Observers.Scheduler.HasSubscriber;
+    private static bool HasSubscriber(ObservedCluster cluster) =>
+        cluster.Observers.Scheduler.HasSubscriber;
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "{Reason:l}")]
     private partial void WorkFailed(string reason);

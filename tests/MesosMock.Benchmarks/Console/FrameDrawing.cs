@@ -15,7 +15,7 @@ public class FrameDrawing : IDisposable
     private const int Height = 60;
 
     private readonly ConsoleApp _app = new(PaneTable.Create, TimeProvider.System);
-    private readonly ClusterView[] _views = new ClusterView[2];
+    private readonly ObservedView[] _views = new ObservedView[2];
     private IApplication _gui = null!; // made in the setup
     private ConsoleScreen _screen = null!; // made in the setup
     private int _turn;

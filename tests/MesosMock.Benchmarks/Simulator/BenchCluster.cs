@@ -14,7 +14,7 @@ internal sealed class BenchCluster
 
     private readonly Queue<Effect.Send> _events = [];
     private readonly List<Effect> _effects = [];
-    private readonly Cluster _cluster;
+    private readonly ObservedCluster _cluster;
     private FrameworkId _framework;
 
     /// <summary>Builds the benchmark cluster and subscribes its framework.</summary>
@@ -39,7 +39,7 @@ internal sealed class BenchCluster
         _cluster = new(options, new Instant(0), journal);
         if (hasLinter)
         {
-            _cluster.StartLinter(new());
+            _cluster.Observers.StartLinter(new());
         }
 
         Apply(new Command.Subscribe(Stream, new()
@@ -62,12 +62,12 @@ internal sealed class BenchCluster
     public void Turn(TimeSpan time, WaitExpression? wait)
     {
         Advance(time);
-        _ = wait?.IsMet(_cluster.Simulator.Observers);
+        _ = wait?.IsMet(_cluster.Observers);
     }
 
     public void Act(string line) => Apply(new Command.Act(line));
 
-    public ClusterView TakeView() => _cluster.View;
+    public ObservedView TakeView() => _cluster.View;
 
     public void Decline(WireOffer offer) => Call(new()
     {

@@ -21,7 +21,7 @@ internal sealed class LossMemory
 
     private readonly Dictionary<OfferId, WireOffer> _offers = [];
     private readonly List<Effect> _effects = [];
-    private readonly Cluster _cluster;
+    private readonly ObservedCluster _cluster;
     private readonly Linter _linter;
     private FrameworkId _framework;
     private long _launched;
@@ -29,7 +29,7 @@ internal sealed class LossMemory
     private LossMemory(IJournal journal)
     {
         _cluster = new(CreateOptions(), new Instant(0), journal);
-        _linter = _cluster.StartLinter(new());
+        _linter = _cluster.Observers.StartLinter(new());
         var info = new FrameworkInfo
         {
             User = "root",
@@ -98,7 +98,7 @@ internal sealed class LossMemory
     private void PassSecond()
     {
         var second = TimeSpan.FromSeconds(1);
-        _cluster.Simulator.Observers.RealTime.Now += second / Speed;
+        _cluster.Observers.RealTime.Now += second / Speed;
         _linter.Now += second / Speed;
         _cluster.AdvanceTo(_cluster.Now + second);
         Drain();

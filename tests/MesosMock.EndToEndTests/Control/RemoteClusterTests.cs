@@ -298,12 +298,12 @@ public sealed class RemoteClusterTests
             return looker;
         }
 
-        public async Task<ClusterView> UntilAsync(Func<ClusterView, bool> fits)
+        public async Task<ObservedView> UntilAsync(Func<ObservedView, bool> fits)
         {
-            ClusterView? view = null;
+            ObservedView? view = null;
             await Patience.UntilAsync(async () =>
             {
-                view = await AskAsync<ClusterView>(Cluster.TakeView);
+                view = await AskAsync<ObservedView>(Cluster.TakeView);
                 return fits(view) ? null : "the cluster does not get that far";
             });
             return view!; // it fits

@@ -32,7 +32,7 @@ public sealed class SlowStartTests
         void Disturb()
         {
             var starved = TimeSpan.FromSeconds(starvedSeconds);
-            server.Watch(cluster => cluster.Simulator.Observers.RealTime.Starved = starved);
+            server.Watch(cluster => cluster.Observers.RealTime.Starved = starved);
             clock.Advance(TimeSpan.FromSeconds(stalledSeconds));
         }
     }

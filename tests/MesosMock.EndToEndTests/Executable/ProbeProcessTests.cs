@@ -120,5 +120,5 @@ public sealed class ProbeProcessTests
         CancellationToken.None);
 
     private static ValueTask<ProbeResult?> ReadAsync(SupervisedMock mock) =>
-        mock.Server.ReadAsync(cluster => cluster.Simulator.Observers.Probe);
+        mock.Server.ReadAsync(cluster => cluster.Observers.Probe);
 }

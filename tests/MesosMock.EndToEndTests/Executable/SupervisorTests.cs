@@ -94,7 +94,7 @@ public sealed class SupervisorTests : IDisposable
 
         Task UntilAsync(string name, Func<Observers, bool> holds) => Patience.UntilAsync(
             async () => await server.ReadAsync(
-                cluster => holds(cluster.Simulator.Observers) ? null : $"no {name}"));
+                cluster => holds(cluster.Observers) ? null : $"no {name}"));
     }
 
     private async Task InRunAsync()

@@ -35,7 +35,7 @@ internal sealed class SeedRun : IDisposable
         _world = new(RandomOptions.Make(seed, _random, _isQuiet), options.Journal);
         if (options.HasLinter)
         {
-            _world.Cluster.StartLinter(new());
+            _world.Cluster.Observers.StartLinter(new());
         }
 
         _rules = [.. MakeRules(_world), .. more is null ? [] : (Rule[])[more(_world)]];

@@ -8,7 +8,8 @@ internal sealed class World(ClusterOptions options, IJournal? journal)
 {
     public ClusterOptions Options { get; } = options;
 
-    public Cluster Cluster { get; } = new(options, new Instant(17_000_000_000_000_000), journal);
+    public ObservedCluster Cluster { get; } =
+        new(options, new Instant(17_000_000_000_000_000), journal);
 
     public Simulator Simulator => Cluster.Simulator;
 
@@ -22,7 +23,7 @@ internal sealed class World(ClusterOptions options, IJournal? journal)
     /// seen.</summary>
     public void PassRealTime(TimeSpan span)
     {
-        if (Simulator.Observers.Linter is not { } linter)
+        if (Cluster.Observers.Linter is not { } linter)
         {
             return;
         }

@@ -47,7 +47,7 @@ internal sealed class CombinationRun(Combination combination)
 
     // For each framework, whether its harm has failed the story that is played again.
     private bool[] _blamed = [false, false];
-    private Cluster? _cluster;
+    private ObservedCluster? _cluster;
 
     /// <summary>The accounts of the run that has given the answers.</summary>
     public OwnAccount[] Accounts { get; private set; } = [];

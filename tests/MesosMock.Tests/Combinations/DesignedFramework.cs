@@ -19,7 +19,7 @@ internal sealed class DesignedFramework(
 
     private static readonly Filters Pause = new() { RefuseSeconds = OfferRound };
 
-    private readonly Cluster _cluster = master.Cluster;
+    private readonly ObservedCluster _cluster = master.Cluster;
     private readonly OwnApp[] _apps = [.. member.Apps.Select(plan => new OwnApp(plan))];
     private readonly Dictionary<TaskId, OwnTask> _launched = [];
     private readonly Dictionary<TaskId, double> _killAt = [];

@@ -70,7 +70,7 @@ public sealed class ResourceTextTests
     {
         var options = ConfigurationOf(text).Settings!.Cluster; // without a problem there are some
 
-        var agent = new Cluster(options, Instant.Epoch).View.AllAgents[0];
+        var agent = new ObservedCluster(options, Instant.Epoch).View.AllAgents[0];
 
         Assert.Equal(
             expected.Split("; ").Order(), agent.Total.Text.Trim('{', '}').Split("; ").Order());

@@ -119,7 +119,7 @@ public sealed class ValueFormTests
     [Fact]
     public void Agent_host_names_are_numbered_consecutively_across_all_agent_groups()
     {
-        var cluster = new Cluster(
+        var cluster = new ObservedCluster(
             new ClusterOptions { Agents = [new() { Count = 2 }, new()] }, Instant.Epoch);
 
         Assert.Equal(

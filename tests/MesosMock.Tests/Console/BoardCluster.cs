@@ -51,7 +51,7 @@ internal sealed class BoardCluster
 
     public TestFramework Framework { get; }
 
-    public ClusterView View => Mesos.Cluster.ViewForConsole();
+    public ObservedView View => Mesos.Cluster.ViewForConsole();
 }
 
 /// <summary>A console on a <see cref="BoardCluster"/>.</summary>

@@ -124,7 +124,7 @@ public sealed class BoardLawTests
         // Brings the snapshots to a remote console; null for the mock's own.
         private readonly Journey? _remote;
         private Rectangle _body;
-        private ClusterView _view;
+        private ObservedView _view;
 
         public Trial(int seed, int? agents = null)
         {

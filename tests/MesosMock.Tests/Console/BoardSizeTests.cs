@@ -221,7 +221,8 @@ public sealed class BoardSizeTests
     public void The_board_forgets_a_mock_that_has_restarted()
     {
         var console = new BoardConsole(new(12)).Press("Down").Act("agents new-id agent(S3)", 9);
-        var restarted = new Cluster(TestCluster.Options(12), Instant.Epoch + TimeSpan.FromHours(1));
+        var restarted =
+            new ObservedCluster(TestCluster.Options(12), Instant.Epoch + TimeSpan.FromHours(1));
 
         console.Terminal.App.Update(restarted.View);
 

@@ -129,7 +129,8 @@ public sealed class BoardTests
     {
         AgentGroupOptions RackOf(string name) =>
             new() { Count = count / 2, Attributes = $"rack:{name}" };
-        var cluster = new Cluster(new() { Agents = [RackOf("r1"), RackOf("r2")] }, Instant.Epoch);
+        var cluster =
+            new ObservedCluster(new() { Agents = [RackOf("r1"), RackOf("r2")] }, Instant.Epoch);
         cluster.Apply(new Command.Act("agents partition agent(rack=r2) --mode 100"));
         var console = new HeadlessConsole(90, 24);
         console.Obey(cluster);
@@ -149,7 +150,7 @@ public sealed class BoardTests
     {
         var options = new ClusterOptions { Agents = [new() { Attributes = "rack:r2" }, new()] };
         var console = new HeadlessConsole(140, 30);
-        console.Obey(new Cluster(options, Instant.Epoch));
+        console.Obey(new ObservedCluster(options, Instant.Epoch));
 
         var screen = console.Press("3", "/").Type("rack:r2").Press("Enter").Screen();
 

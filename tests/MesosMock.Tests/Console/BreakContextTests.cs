@@ -81,7 +81,7 @@ public sealed class BreakContextTests
     private static string Show(DrivenConsole console, params string[] lines)
     {
         var output = lines.Select((text, at) => new OutputLine(at + 1, OutputSource.Stdout, text));
-        console.Cluster.Cluster.Simulator.Observers.Scheduler.Update(
+        console.Cluster.Cluster.Observers.Scheduler.Update(
             SchedulerConsoleTests.Running with { Output = [.. output] });
         console.Refresh();
         return console.Screen();

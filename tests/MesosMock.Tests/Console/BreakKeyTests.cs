@@ -10,7 +10,7 @@ public sealed class BreakKeyTests : IDisposable
 
     private ConsoleContext Context => _console.App.Context;
 
-    private ClusterView View => _console.Cluster.Cluster.View;
+    private ObservedView View => _console.Cluster.Cluster.View;
 
     public void Dispose() => _console.Dispose();
 

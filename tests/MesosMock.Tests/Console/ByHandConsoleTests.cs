@@ -103,7 +103,7 @@ public sealed class ByHandConsoleTests : IDisposable
     [Fact]
     public void A_framework_after_the_two_dashes_gets_no_advice_on_restarts()
     {
-        _cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
+        _cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
         Subscribe().Close();
         Subscribe();
 
@@ -117,7 +117,7 @@ public sealed class ByHandConsoleTests : IDisposable
         var framework = Subscribe();
         Assert.DoesNotContain(HasComeBack, Show(after: 1));
 
-        _cluster.Simulator.Observers.Scheduler.Origin = new(Resets: 1, [framework.Id]);
+        _cluster.Observers.Scheduler.Origin = new(Resets: 1, [framework.Id]);
         Assert.Contains(HasComeBack, Show(after: 1));
 
         _cluster.Act("agents add");
@@ -158,7 +158,7 @@ public sealed class ByHandConsoleTests : IDisposable
     [Fact]
     public void A_replay_after_a_reset_first_says_that_the_failure_is_gone()
     {
-        _cluster.Simulator.Observers.Scheduler.Origin = new(Resets: 1, EarlierFrameworks: []);
+        _cluster.Observers.Scheduler.Origin = new(Resets: 1, EarlierFrameworks: []);
         Show(after: 1);
 
         _console.Press(".");
@@ -189,7 +189,7 @@ public sealed class ByHandConsoleTests : IDisposable
         failed.Run.Act("tasks force task({task}) FAILED", 140);
         var verdicts = failed.Wait(0).Terminal.App.Context.Verdicts;
         var fresh = new HandRun().Cluster;
-        fresh.Simulator.Observers.Scheduler.Origin = new(resets, EarlierFrameworks: []);
+        fresh.Observers.Scheduler.Origin = new(resets, EarlierFrameworks: []);
 
         verdicts.Update(fresh.View, runs: []);
 

@@ -135,7 +135,7 @@ public sealed class CapabilityKeyTests
 
     private static CallReply Press(string line, TestCluster cluster)
     {
-        var (chosen, refusal) = KeyActions.Choose(line, cluster.Simulator);
+        var (chosen, refusal) = KeyActions.Choose(line, cluster.Cluster);
         return refusal ?? cluster.Apply(new Command.Act(chosen));
     }
 

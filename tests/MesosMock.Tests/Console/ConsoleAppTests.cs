@@ -329,10 +329,10 @@ public sealed class ConsoleAppTests
     }
 
     private static HeadlessConsole WithCluster(
-        out Cluster cluster, int width = 100, int height = 30)
+        out ObservedCluster cluster, int width = 100, int height = 30)
     {
         var console = new HeadlessConsole(width, height);
-        cluster = new Cluster(new ClusterOptions(), Instant.Epoch);
+        cluster = new ObservedCluster(new ClusterOptions(), Instant.Epoch);
         console.App.Update(cluster.View);
         return console;
     }

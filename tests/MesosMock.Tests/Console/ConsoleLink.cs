@@ -10,7 +10,7 @@ internal static class ConsoleLink
     /// <param name="cluster">That cluster.</param>
     /// <returns>The lines that were sent, with their answers.</returns>
     public static List<(string Line, CallReply Reply)> Obey(
-        ConsoleApp app, Func<Command, CallReply> apply, Cluster cluster)
+        ConsoleApp app, Func<Command, CallReply> apply, ObservedCluster cluster)
     {
         List<(string Line, CallReply Reply)> answers = [];
         foreach (var intent in app.Context.TakeIntents())
@@ -24,7 +24,7 @@ internal static class ConsoleLink
             {
                 var (line, refusal) = act.IsTyped
                     ? (act.Line, null)
-                    : KeyActions.Choose(act.Line, cluster.Simulator);
+                    : KeyActions.Choose(act.Line, cluster);
                 answers.Add((line, refusal ?? apply(new Command.Act(line))));
                 app.Complete(act, answers[^1].Reply);
             }

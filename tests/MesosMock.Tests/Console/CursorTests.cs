@@ -72,7 +72,7 @@ public sealed class CursorTests
     {
         AgentGroupOptions GroupOf(string text) => new() { Count = 100, Attributes = text };
         var options = new ClusterOptions { Agents = [GroupOf(first), GroupOf(second)] };
-        var cluster = new Cluster(options, Instant.Epoch);
+        var cluster = new ObservedCluster(options, Instant.Epoch);
         var console = new HeadlessConsole(80, 24);
         console.Obey(cluster);
 

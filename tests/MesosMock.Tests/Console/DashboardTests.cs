@@ -43,7 +43,7 @@ public sealed class DashboardTests
     {
         using var console = new HeadlessConsole(100, 30);
         var options = new ClusterOptions { Agents = [new() { Count = 200 }] };
-        console.App.Update(new Cluster(options, Instant.Epoch).View);
+        console.App.Update(new ObservedCluster(options, Instant.Epoch).View);
         console.Press("3", "End").Screen();
 
         console.App.Pane.UseFilter("agent-199");
@@ -185,5 +185,5 @@ public sealed class DashboardTests
     }
 
     private static void Update(HeadlessConsole console) =>
-        console.App.Update(new Cluster(new ClusterOptions(), Instant.Epoch).View);
+        console.App.Update(new ObservedCluster(new ClusterOptions(), Instant.Epoch).View);
 }

@@ -142,7 +142,7 @@ public sealed class FirstScreenTests
     public void The_cause_of_a_refused_role_stands_above_how_to_connect()
     {
         var cluster = new TestCluster(TestCluster.Options());
-        cluster.Cluster.StartLinter(new());
+        cluster.Cluster.Observers.StartLinter(new());
         cluster.Subscribe(TestCluster.InfoOf("hello", ["my team"]));
         var console = new HeadlessConsole(80, 24);
 

@@ -136,14 +136,14 @@ internal sealed class HeadlessConsole : IDisposable
     /// result.</summary>
     /// <returns>The lines that were run, with their answers.</returns>
     public List<(string Line, CallReply Reply)> Obey(
-        Func<Command, CallReply> apply, Cluster cluster)
+        Func<Command, CallReply> apply, ObservedCluster cluster)
     {
         var answers = ConsoleLink.Obey(App, apply, cluster);
         _screen.Show();
         return answers;
     }
 
-    public List<(string Line, CallReply Reply)> Obey(Cluster cluster) =>
+    public List<(string Line, CallReply Reply)> Obey(ObservedCluster cluster) =>
         Obey(cluster.Apply, cluster);
 
     public List<(string Line, CallReply Reply)> Obey(TestCluster cluster) =>

@@ -176,7 +176,7 @@ public sealed class HealthLineTests
     public void An_exit_turns_the_line_red_without_a_story()
     {
         var console = new PlayedConsole();
-        var watch = console.Run.Cluster.Simulator.Observers.Scheduler;
+        var watch = console.Run.Cluster.Observers.Scheduler;
         watch.Update(SchedulerConsoleTests.Running);
 
         console.Run.Runner.Stop(isPause: false);

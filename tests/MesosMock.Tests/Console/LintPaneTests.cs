@@ -16,7 +16,7 @@ public sealed class LintPaneTests : IDisposable
     public LintPaneTests()
     {
         _cluster = new(TestCluster.Options(agents: 4), _journal);
-        _linter = _cluster.Cluster.StartLinter(new() { Ignore = ["*@legacy"] });
+        _linter = _cluster.Cluster.Observers.StartLinter(new() { Ignore = ["*@legacy"] });
         _shop = _cluster.Subscribe("shop");
         _shop.Acknowledges = true;
     }

@@ -204,7 +204,7 @@ public sealed class OutputTests
         }
 
         OutputLine[] kept = [.. _lines.TakeLast(OutputLog.LinesMax)];
-        cluster.Simulator.Observers.Scheduler.Update(
+        cluster.Observers.Scheduler.Update(
             SchedulerConsoleTests.Running with { Output = kept });
     }
 }

@@ -56,10 +56,10 @@ public sealed class PaneGoldenTests
         Golden.Verify($"Console/{name}.txt", text.ToString());
     }
 
-    private static Cluster ClusterWith(JournalStore journal)
+    private static ObservedCluster ClusterWith(JournalStore journal)
     {
         var options = new ClusterOptions { Seed = 1 };
-        var cluster = new Cluster(options, Instant.Epoch, journal);
+        var cluster = new ObservedCluster(options, Instant.Epoch, journal);
         cluster.Apply(new Command.Subscribe("stream-1", new Call
         {
             Type = CallType.Subscribe,

@@ -27,7 +27,7 @@ public sealed class RandomKeysTests
         var console = new PlayedConsole(agents: agents);
         var terminal = console.Terminal;
         terminal.App.Context.Sources.Traffic = new FakeTraffic();
-        console.Run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
+        console.Run.Cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
 
         for (var i = 0; i < Presses; i++)
         {

@@ -78,7 +78,7 @@ public sealed class RealTaskConsoleTests
         console.App.Context.Sources.TypeToDebugger = _ => { };
         var cluster = Start(console);
 
-        cluster.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running with
+        cluster.Cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running with
         {
             State = exitCode is null ? SchedulerState.Running : SchedulerState.Exited,
             ExitCode = exitCode,

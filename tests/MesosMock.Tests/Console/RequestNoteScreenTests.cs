@@ -119,11 +119,11 @@ public sealed class RequestNoteScreenTests : IDisposable
     }
 
     private void ShowProcess(SchedulerView process) =>
-        _cluster.Simulator.Observers.Scheduler.Update(process);
+        _cluster.Observers.Scheduler.Update(process);
 
     private string Show(params RequestNote[] notes)
     {
-        var view = _cluster.Cluster.ViewForConsole().With(notes);
+        var view = _cluster.Cluster.ViewForConsole() with { RequestNotes = notes };
         _console.App.Update(new Journey().Send(new() { View = view }).View);
         return _console.Screen();
     }

@@ -236,7 +236,7 @@ public sealed class SchedulerConsoleTests
     [Fact]
     public void The_console_replays_a_new_unresolved_failure_instead_of_the_previous_one()
     {
-        _console.Run.Cluster.Simulator.Observers.Scheduler.Played =
+        _console.Run.Cluster.Observers.Scheduler.Played =
             new("old", "") { LastEntry = 1 };
         Show(Running);
         Assert.Equal("old", StoryChoice.FindToReplay(_console.Run.Cluster.View)?.Title);
@@ -291,7 +291,7 @@ public sealed class SchedulerConsoleTests
 
     private void Show(SchedulerView view)
     {
-        _console.Run.Cluster.Simulator.Observers.Scheduler.Update(view);
+        _console.Run.Cluster.Observers.Scheduler.Update(view);
         _console.Wait(1);
     }
 }

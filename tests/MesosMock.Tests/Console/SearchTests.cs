@@ -24,7 +24,7 @@ public sealed class SearchTests
     {
         var console = new HeadlessConsole(100, 30);
         console.App.Context.Sources.Traffic = new FakeTraffic();
-        console.App.Update(new Cluster(new ClusterOptions(), Instant.Epoch).View);
+        console.App.Update(new ObservedCluster(new ClusterOptions(), Instant.Epoch).View);
         console.Press("7", "/").Type("ack").Press("Enter", "End", "Enter").Screen();
         console.Press("/").Type("value").Press("Enter");
         var first = SelectedLine(console);
@@ -95,7 +95,7 @@ public sealed class SearchTests
     {
         var console = new HeadlessConsole();
         var options = new ClusterOptions { Agents = [new() { Count = count }] };
-        console.App.Update(new Cluster(options, Instant.Epoch).View);
+        console.App.Update(new ObservedCluster(options, Instant.Epoch).View);
         return console;
     }
 }

@@ -69,7 +69,7 @@ public sealed class ShortNameTests
     public void A_lint_finding_shows_the_short_name_of_its_task()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2));
-        cluster.Cluster.StartLinter(new());
+        cluster.Cluster.Observers.StartLinter(new());
         var framework = cluster.Subscribe("shop");
         framework.Launch(framework.Offers.First(), Id);
         framework.Launch(framework.Offers.ElementAt(1), Id);

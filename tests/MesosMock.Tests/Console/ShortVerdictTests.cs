@@ -11,7 +11,7 @@ public sealed class ShortVerdictTests
     public void A_story_without_its_steps_keeps_its_whole_verdict(int height, bool isOlder)
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
-        console.Run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
+        console.Run.Cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
         console.Run.Act("tasks force all FAILED", 130);
         if (isOlder)
         {

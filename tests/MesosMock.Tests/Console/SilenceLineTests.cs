@@ -82,7 +82,7 @@ public sealed class SilenceLineTests
         var console = new PlayedConsole();
         Stop(console, 7.5);
 
-        var health = Assert.Single(console.Run.Cluster.Simulator.Observers.ObserveHealth());
+        var health = Assert.Single(console.Run.Cluster.Observers.ObserveHealth());
 
         Assert.Equal(
             "silent for 7 s; in a debugger? \"expect set timeout=never\" turns the time limits off",
@@ -160,7 +160,7 @@ public sealed class SilenceLineTests
     public void The_line_says_when_the_process_is_stopped_unless_the_mock_has_paused_it()
     {
         var console = new PlayedConsole();
-        var process = console.Run.Cluster.Simulator.Observers.Scheduler;
+        var process = console.Run.Cluster.Observers.Scheduler;
 
         process.Update(new("flawed") { State = SchedulerState.Running, IsSuspended = true });
         Assert.Contains(

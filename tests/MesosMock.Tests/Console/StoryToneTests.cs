@@ -13,7 +13,7 @@ public sealed class StoryToneTests
     public void A_story_shows_the_time_left_and_is_red_only_once_that_is_over()
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
-        console.Run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
+        console.Run.Cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
 
         var early = console.Run.Act(Fail, 20);
         var before = console.Wait(0).Screen;

@@ -98,7 +98,7 @@ public sealed class StoryWaitTests
     public void The_wait_for_a_paused_process_names_its_key()
     {
         var console = new PlayedConsole(120, 35);
-        var watch = console.Run.Cluster.Simulator.Observers.Scheduler;
+        var watch = console.Run.Cluster.Observers.Scheduler;
         watch.Update(SchedulerConsoleTests.Running with { State = SchedulerState.Paused });
 
         console.Run.Act("tasks force task({task}) FAILED", 0.1);
@@ -144,7 +144,7 @@ public sealed class StoryWaitTests
     {
         var console = new PlayedConsole(bug: Bug.IgnoresFailed);
         var run = console.Run;
-        run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
+        run.Cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
         run.Act("tasks force task({task}) FAILED", secondsBefore);
         run.Act("break event(OFFERS)", 0);
         run.Act("agents add", 2);

@@ -164,7 +164,7 @@ public sealed class TalkTests
     {
         var console = Open("{ say = 'a' }, { say = 'b' }").Press("Space");
         var fresh = new TestCluster().Cluster;
-        fresh.Simulator.Observers.Scheduler.Origin = ClusterOrigin.None with { Resets = resets };
+        fresh.Observers.Scheduler.Origin = ClusterOrigin.None with { Resets = resets };
 
         var successor = console.Terminal.App.CreateSuccessor(PaneTable.Create);
         successor.Update(fresh.ViewForConsole());
@@ -284,7 +284,7 @@ public sealed class TalkTests
     }
 
     /// <summary>Only notes the bug, since the simulated framework has no process.</summary>
-    private sealed class NotedDemo(Cluster cluster) : IDemoControl
+    private sealed class NotedDemo(ObservedCluster cluster) : IDemoControl
     {
         public IReadOnlyList<BugChoice> Bugs => DemoBugs.All;
 

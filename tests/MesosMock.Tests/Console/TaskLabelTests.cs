@@ -293,7 +293,7 @@ public sealed class TaskLabelTests : IDisposable
     public void A_lint_message_names_the_task_and_its_subject_is_the_id()
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 2), new KeptJournal());
-        cluster.Cluster.StartLinter(new());
+        cluster.Cluster.Observers.StartLinter(new());
         var framework = cluster.Subscribe("shop");
         var offer = framework.Offers.First();
         var task = TestFramework.TaskOf(offer, Api) with { Name = "api", Command = null };

@@ -62,7 +62,7 @@ public sealed class TimelinePaneTests : IDisposable
     }
 
     private void Update() => _console.App.Update(
-        new Cluster(new ClusterOptions(), Instant.Epoch).View);
+        new ObservedCluster(new ClusterOptions(), Instant.Epoch).View);
 
     /// <summary>A fake journal that keeps five entries, and can add one just after a reader has
     /// asked for the newest entry's number.</summary>

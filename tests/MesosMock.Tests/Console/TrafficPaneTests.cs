@@ -253,5 +253,5 @@ public sealed class TrafficPaneTests : IDisposable
         _console.Press("/").Type("type:ACK").Press("Enter");
 
     private void Update() => _console.App.Update(
-        new Cluster(new ClusterOptions(), Instant.Epoch).View);
+        new ObservedCluster(new ClusterOptions(), Instant.Epoch).View);
 }

@@ -52,7 +52,7 @@ public sealed class TruthTests
             Interference = new(InterferenceKind.Swallowed, new(2, "conn.silent")),
         });
         console.App.Context.Sources.Traffic = traffic;
-        console.Obey(new Cluster(new(), Instant.Epoch));
+        console.Obey(new ObservedCluster(new(), Instant.Epoch));
 
         var all = console.Press("7").Screen();
         var quiet = console.Press("a").Screen();

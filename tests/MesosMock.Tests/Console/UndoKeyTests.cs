@@ -234,10 +234,10 @@ public sealed class UndoKeyTests
     internal void An_action_on_the_process_acts_while_the_process_is_stopped(
         string line, SchedulerState state, string label)
     {
-        var simulator = _console.Run.Cluster.Simulator;
+        var observers = _console.Run.Cluster.Observers;
         _console.Run.Act(line, 0);
 
-        simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running with { State = state });
+        observers.Scheduler.Update(SchedulerConsoleTests.Running with { State = state });
         _console.Terminal.Obey(_console.Run.Cluster);
 
         Assert.Contains(label, KeyBar);

@@ -62,8 +62,8 @@ public sealed class VerdictListTests
         var request = new FreshClusterRequest();
         Assert.Null(request.Replay(failed.Run.Cluster.View, first.Sequence));
         var fresh = new HandRun().Cluster;
-        fresh.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
-        fresh.Simulator.Observers.Scheduler.Played = await request.Asked;
+        fresh.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
+        fresh.Observers.Scheduler.Played = await request.Asked;
         var replay = new CheckRun(new(CheckEntry.ReplayId, first.Title), "flawed");
 
         verdicts.Update(fresh.View, [replay with { State = (CheckState)state }]);

@@ -48,11 +48,12 @@ public sealed class ViewFeedTests
 
     private sealed class CountingConsole : IClusterConsole
     {
-        private readonly ClusterView _view = new Cluster(new ClusterOptions(), Instant.Epoch).View;
+        private readonly ObservedView _view =
+            new ObservedCluster(new ClusterOptions(), Instant.Epoch).View;
 
         public int Views { get; private set; }
 
-        public void TakeView(Action<ClusterView> take)
+        public void TakeView(Action<ObservedView> take)
         {
             Views++;
             take(_view);

@@ -63,7 +63,7 @@ public sealed class WriteFailureScreenTests : IDisposable
     [Fact]
     public void Another_user_sees_the_loss_but_not_the_file()
     {
-        var view = _cluster.Cluster.ViewForConsole().WithWriteFailures([Record]);
+        var view = _cluster.Cluster.ViewForConsole() with { WriteFailures = [Record] };
         var journey = new Journey { Writer = new(new TaskSecrets(command => command)) };
 
         _console.App.Update(journey.Send(new() { View = view }).View);
@@ -75,7 +75,7 @@ public sealed class WriteFailureScreenTests : IDisposable
 
     private string ShowTopLine(params WriteFailure[] failures)
     {
-        var view = _cluster.Cluster.ViewForConsole().WithWriteFailures(failures);
+        var view = _cluster.Cluster.ViewForConsole() with { WriteFailures = failures };
         _console.App.Update(new Journey().Send(new() { View = view }).View);
         return _console.Screen().Split('\n')[0];
     }

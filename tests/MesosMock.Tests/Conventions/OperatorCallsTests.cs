@@ -18,7 +18,7 @@ public sealed class OperatorCallsTests
     [MemberData(nameof(HandledTypes))]
     internal void Every_operator_call_type_is_implemented(CallType type)
     {
-        var cluster = new Cluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
+        var cluster = new ObservedCluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
 
         var reply = cluster.Apply(new Command.Operator(CallOf(type)));
 
@@ -28,7 +28,7 @@ public sealed class OperatorCallsTests
     [Fact]
     public void Only_the_operator_call_type_UNKNOWN_gets_501_Not_Implemented()
     {
-        var cluster = new Cluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
+        var cluster = new ObservedCluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
 
         var reply = cluster.Apply(new Command.Operator(CallOf(CallType.Unknown)));
 

@@ -33,9 +33,9 @@ public sealed class SchedulerCallsTests
         Assert.Equal(501, reply.Status);
     }
 
-    private static (Cluster Cluster, FrameworkId Id) Subscribed()
+    private static (ObservedCluster Cluster, FrameworkId Id) Subscribed()
     {
-        var cluster = new Cluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
+        var cluster = new ObservedCluster(new ClusterOptions { Seed = 1 }, Instant.Epoch);
         var id = new FrameworkId("conventions");
         cluster.Apply(new Command.Subscribe(Stream, new()
         {

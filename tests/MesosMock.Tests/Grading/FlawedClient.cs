@@ -308,7 +308,7 @@ internal abstract class FlawedClient(
     }
 
     private bool IsGap(object? message) => traits.Gap is { } gap && gap.Message.Equals(message)
-        && !master.Cluster.Simulator.Observers.Stories.IsEmpty;
+        && !master.Cluster.Observers.Stories.IsEmpty;
 
     /// <summary>Handles an HTTP status; one that the test framework cannot handle makes it stop
     /// retrying.</summary>

@@ -19,7 +19,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     private readonly List<Effect> _effects = [];
     private readonly FrameworkStore _store;
     private readonly FrameworkTraits _traits;
-    private readonly Cluster _cluster;
+    private readonly ObservedCluster _cluster;
     private readonly Linter _linter;
     private readonly TestedFramework _subject;
     private readonly TimeSpan _heartbeatInterval;
@@ -50,10 +50,10 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         _traits = traits;
         _store = traits.SharedStore ?? new();
         _cluster = new(options.Cluster, new Instant(Epoch * TimeSpan.TicksPerSecond), _journal);
-        _linter = _cluster.StartLinter(options.Lint);
+        _linter = _cluster.Observers.StartLinter(options.Lint);
         _subject = new(this, _journal);
         _heartbeatInterval = options.Cluster.HeartbeatInterval;
-        _cluster.Simulator.Observers.Probe = traits.Probe is null ? null : ProbeResult.Pending;
+        _cluster.Observers.Probe = traits.Probe is null ? null : ProbeResult.Pending;
         _neighbour = traits.Neighbour is { } other ? new(this, other) : null;
     }
 
@@ -79,7 +79,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
     /// <summary>The seconds since the first action; null before it.</summary>
     public double? SinceFirstAction => (Now - _first._firstActionAt)?.TotalSeconds;
 
-    public Cluster Cluster => _cluster;
+    public ObservedCluster Cluster => _cluster;
 
     public KeptJournal Journal => _journal;
 
@@ -195,7 +195,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         if (!isPause)
         {
             _stops++;
-            _cluster.Simulator.Observers.ManualStops.Ended = _process;
+            _cluster.Observers.ManualStops.Ended = _process;
         }
 
         return null;
@@ -289,7 +289,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private void ListProcessesIfNeeded(Command? next)
     {
-        var takeover = _cluster.Simulator.Observers.Takeover;
+        var takeover = _cluster.Observers.Takeover;
         if (takeover.NeedsProcesses(next))
         {
             takeover.OnProcesses(IsStarted ? new HashSet<string> { $"{_stops}" } : null);
@@ -339,16 +339,16 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private void Pass()
     {
-        if (!_cluster.Simulator.Observers.Stories.IsEmpty)
+        if (!_cluster.Observers.Stories.IsEmpty)
         {
             _firstActionAt ??= Now;
         }
 
         Now += Stride;
-        _cluster.Simulator.Observers.RealTime.Now = Now;
+        _cluster.Observers.RealTime.Now = Now;
         if (IsStarved)
         {
-            _cluster.Simulator.Observers.RealTime.Starved += Stride;
+            _cluster.Observers.RealTime.Starved += Stride;
         }
         else if (!_isPaused)
         {
@@ -378,7 +378,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         if (ShowsProcess)
         {
             var state = ExitCode is null ? SchedulerState.Running : SchedulerState.Exited;
-            _cluster.Simulator.Observers.Scheduler.Update(
+            _cluster.Observers.Scheduler.Update(
                 new("flawed") { State = state, ExitCode = ExitCode });
         }
 
@@ -411,7 +411,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
         {
             _hasStalled = true;
             var length = TimeSpan.FromSeconds(stall.Lasts);
-            _cluster.Simulator.Observers.RealTime.OnStall(length, unknown: Stride);
+            _cluster.Observers.RealTime.OnStall(length, unknown: Stride);
             _cluster.AdvanceTo(_cluster.Now + length);
         }
     }
@@ -431,7 +431,7 @@ internal sealed class SimulatedRunner : IScenarioRunner, IScenarioHost
 
     private void RunProbe()
     {
-        var observers = _cluster.Simulator.Observers;
+        var observers = _cluster.Observers;
         if (observers.Probe is { } last && _traits.Probe!(this) is { } state)
         {
             observers.Probe = new(last.Number + 1, state) { ExitCode = 22, Output = ["degraded"] };

@@ -54,7 +54,7 @@ public sealed class StartTroubleTests
         {
             ExitCode = 1,
             HasSubscribed = true,
-            MayCrashAtStarting = run.Cluster.Simulator.Observers.Scheduler.MayCrashAtStarting,
+            MayCrashAtStarting = run.Cluster.Observers.Scheduler.MayCrashAtStarting,
         };
 
         var cause = StartTrouble.Find(_plan, facts)?.LikelyCause ?? "";

@@ -12,7 +12,7 @@ public sealed class HistorySizeTests
     {
         var cluster = new TestCluster(TestCluster.Options(agents: 12));
         var history = new CallHistory(cluster.Simulator);
-        cluster.Simulator.Observers.History = history;
+        cluster.Observers.History = history;
         var framework = cluster.Subscribe();
         cluster.Advance(1);
         var command = new CommandInfo { Value = new string('x', 10_000_000) };

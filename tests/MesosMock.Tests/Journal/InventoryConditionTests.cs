@@ -93,7 +93,7 @@ public sealed class InventoryConditionTests
             expression!.Observe(entry);
         }
 
-        expression!.IsMet(_story.Cluster.Test.Cluster.Simulator.Observers);
+        expression!.IsMet(_story.Cluster.Test.Cluster.Observers);
         return expression.DescribeUnmet();
     }
 }

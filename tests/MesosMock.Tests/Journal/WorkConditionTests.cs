@@ -203,7 +203,7 @@ public sealed class WorkConditionTests
     private string Unmet(string text)
     {
         Assert.True(WaitExpression.TryParse(text, out var expression, out var error), error);
-        var isMet = expression!.IsMet(_world.Cluster.Cluster.Simulator.Observers);
+        var isMet = expression!.IsMet(_world.Cluster.Cluster.Observers);
         Assert.Equal(isMet, expression.DescribeUnmet().Count == 0);
         return string.Join("; ", expression.DescribeUnmet());
     }

@@ -209,7 +209,7 @@ public sealed class ActionEffectTests
     public void A_recovery_is_late_only_once_the_work_runs_again(string script, bool isLate)
     {
         var run = new ScriptedRun().Play("launch web.1; fail web.1; wait 40", script);
-        var observers = run.Simulator.Observers;
+        var observers = run.Observers;
         var question = new RecoveryQuestion(
             TimeSpan.Zero, observers.TimeLimits.OfStories, VerdictPolicy.WholeFailure);
 
@@ -253,6 +253,6 @@ public sealed class ActionEffectTests
 
         run.Play("wait 1", script, "wait 10");
 
-        Assert.Equal(waits, run.Simulator.Observers.Stories.IsFollowing);
+        Assert.Equal(waits, run.Observers.Stories.IsFollowing);
     }
 }

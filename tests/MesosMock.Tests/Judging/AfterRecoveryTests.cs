@@ -56,7 +56,7 @@ public sealed class AfterRecoveryTests
         Assert.Equal("", AwaitSteady());
         _cluster.Act("fault add call.status-noise --max 1 call=revive");
         var steady = WaitExpression.Of(new SteadyQuestion());
-        Assert.False(steady.IsMet(_cluster.Cluster.Simulator.Observers));
+        Assert.False(steady.IsMet(_cluster.Cluster.Observers));
         Pass(firesAfter);
         Assert.False(_framework.Send(CallType.Revive).IsSuccess);
         Assert.Equal("", AwaitSteady(steady));
@@ -116,7 +116,7 @@ public sealed class AfterRecoveryTests
 
     private void Pass(double seconds)
     {
-        _cluster.Simulator.Observers.RealTime.Now += TimeSpan.FromSeconds(seconds);
+        _cluster.Observers.RealTime.Now += TimeSpan.FromSeconds(seconds);
         _cluster.Advance(seconds);
     }
 
@@ -124,7 +124,7 @@ public sealed class AfterRecoveryTests
     private string AwaitSteady(WaitExpression? steady = null)
     {
         steady ??= WaitExpression.Of(new SteadyQuestion());
-        for (var i = 0; !steady.IsMet(_cluster.Cluster.Simulator.Observers) && i < 30 / StepSeconds; i++)
+        for (var i = 0; !steady.IsMet(_cluster.Cluster.Observers) && i < 30 / StepSeconds; i++)
         {
             Pass(StepSeconds);
         }

@@ -115,7 +115,7 @@ public sealed class ConditionMeaningTests
         cluster.Advance(20);
 
         Assert.Equal(2, cluster.Cluster.View.Frameworks.Sum(framework => framework.Tasks.Count));
-        Assert.Null(cluster.Simulator.Observers.Health!.FindUnmet());
+        Assert.Null(cluster.Observers.Health!.FindUnmet());
     }
 
     [Fact]

@@ -176,7 +176,7 @@ public sealed class DebuggerTests
         run.Runner.RunTimers();
 
         run.Wait(30);
-        Assert.Equal(2, run.Cluster.Simulator.Observers.Linter!
+        Assert.Equal(2, run.Cluster.Observers.Linter!
             .Find(run.Cluster.View.Frameworks[0].Id)!.Streams.Count);
         Assert.All(run.Stories, story => Assert.Null(story.Lapse));
     }
@@ -270,8 +270,8 @@ public sealed class DebuggerTests
         var run = Start(new(Bug.IgnoresFailed));
         var story = run.Act(Fail, 20);
         var played = new PlayedScenario("a story", "step = [{ expect = 'steady' }]\n");
-        run.Cluster.Simulator.Observers.Scheduler.Update(new("flawed"));
-        run.Cluster.Simulator.Observers.Scheduler.Played = played;
+        run.Cluster.Observers.Scheduler.Update(new("flawed"));
+        run.Cluster.Observers.Scheduler.Played = played;
 
         var export = run.Export(story.Sequence);
 
@@ -285,7 +285,7 @@ public sealed class DebuggerTests
         var run = Start(new());
         const string Text = "step = [{ expect = 'steady' }]";
         var check = ScenarioReader.Read("a.toml", Text, ScenarioOverrides.None);
-        var limits = run.Cluster.Simulator.Observers.TimeLimits;
+        var limits = run.Cluster.Observers.TimeLimits;
         List<bool> wereOff = [];
         run.Runner.Watcher = _ => wereOff.Add(limits.AreOff);
 
@@ -418,7 +418,7 @@ public sealed class DebuggerTests
     }
 
     private static FrameworkHealth HealthOf(HandRun run) =>
-        Assert.Single(run.Cluster.Simulator.Observers.ObserveHealth());
+        Assert.Single(run.Cluster.Observers.ObserveHealth());
 
     private static async Task<(Scenario, SimulatedRunner)> PrepareReplayAsync(
         string statement, Bug bug)

@@ -12,7 +12,7 @@ public sealed class DoubtRuleTests
     {
         var run = new ScriptedRun().Play("launch web.1; ratio set task_failed=1 --every 1h");
         run.Play($"launch web.2; wait {seconds}; fail web.2; wait 1");
-        var obstacles = new Obstacles(run.Framework, run.Simulator.Observers) { HasLaunched = true };
+        var obstacles = new Obstacles(run.Framework, run.Observers) { HasLaunched = true };
         var tasks = new TaskSurvey(run.Framework, run.Simulator, _ => true);
 
         var doubt = obstacles.Find(new(ProblemKind.WorkMissing, "a"), tasks, () => []);
@@ -24,7 +24,7 @@ public sealed class DoubtRuleTests
     public void The_advice_for_a_lack_of_room_skips_an_agent_that_is_back_under_a_new_id()
     {
         var cluster = new TestCluster();
-        var obstacles = new Obstacles(cluster.Subscribe().Record, cluster.Simulator.Observers);
+        var obstacles = new Obstacles(cluster.Subscribe().Record, cluster.Observers);
         cluster.Act("agents reconfigure agent:S0 --new-id --down 200s");
         cluster.Advance(190);
         Assert.Equal("agents heal agent(S0)", obstacles.FindLackOfOffers([])?.EndLine);

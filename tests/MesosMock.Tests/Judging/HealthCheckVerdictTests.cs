@@ -67,7 +67,7 @@ public sealed class HealthCheckVerdictTests
 
         run.Act(Sicken, 200);
 
-        var health = run.Cluster.Simulator.Observers.ObserveHealth()[0];
+        var health = run.Cluster.Observers.ObserveHealth()[0];
         Assert.Equal(HealthState.Recovering, health.State);
         Assert.Contains("3 tasks unhealthy", HealthText.Of(health, run.Cluster.View));
     }

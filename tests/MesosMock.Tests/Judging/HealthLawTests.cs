@@ -70,7 +70,7 @@ public sealed class HealthLawTests
         HashSet<(HealthState, bool, bool)> seen = [];
         PlayFailures(traits, seed, run =>
         {
-            var observers = run.Cluster.Simulator.Observers;
+            var observers = run.Cluster.Observers;
             observers.PollForWait();
             var isSteady = observers.Awaited.Judge is { Problem: null };
             var view = run.Cluster.ViewForConsole();
@@ -120,7 +120,7 @@ public sealed class HealthLawTests
         && problem.Kind != ProblemKind.RecentChange
         && problem.Framework == health.Name;
 
-    private static string Describe(ClusterView view, int seed) => $"seed {seed}\n" + string.Join(
+    private static string Describe(ObservedView view, int seed) => $"seed {seed}\n" + string.Join(
         '\n',
         view.Stories.Select(one => $"{(view.Now - one.Time).TotalSeconds} {one.Line}: {one.End}"));
 }

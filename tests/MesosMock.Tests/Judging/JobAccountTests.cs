@@ -177,7 +177,7 @@ public sealed class JobAccountTests
     {
         var design = new JobDesign(JobHabit.Periodic) { Stages = [2] };
         var run = new HandRun(design.ToTraits(), OptionsOf("6s"), seconds: 10);
-        var accounts = run.Cluster.Simulator.Observers.Jobs;
+        var accounts = run.Cluster.Observers.Jobs;
         var other = new JobAccount(accounts);
 
         for (var i = 0; i < JobAccounts.JobsMax + beyond - 1; i++)

@@ -154,7 +154,7 @@ public sealed class JobGuessTests
         var run = new ScriptedRun($"{Queue}\n{statement}").Play("launch a.1; finish a.1");
         Assert.True(run.Hand.Ask(new()).HasRecovered);
         run.Play("agents partition agent:S0");
-        var idle = new IdleTime(run.Simulator.Observers);
+        var idle = new IdleTime(run.Observers);
 
         var spans = Enumerable.Range(0, 30).Select(_ =>
         {

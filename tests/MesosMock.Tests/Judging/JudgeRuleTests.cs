@@ -19,7 +19,7 @@ public sealed class JudgeRuleTests
         Assert.True(run.Ask(Steady).HasRecovered);
 
         // The autoscaling framework grows from three tasks to four after 30 s.
-        var judge = run.Cluster.Simulator.Observers.Awaited.Judge;
+        var judge = run.Cluster.Observers.Awaited.Judge;
         run.Wait(38 - run.Runner.Now.TotalSeconds);
         var early = judge?.Steady?.Replicas;
         run.Wait(12);
@@ -117,7 +117,7 @@ public sealed class JudgeRuleTests
         Array.ForEach(linesBefore, line => run.Act(line, 0));
         run.Act("agents partition agent({agent})", 0);
 
-        var idle = new IdleTime(run.Cluster.Simulator.Observers);
+        var idle = new IdleTime(run.Cluster.Observers);
         for (var i = 0; i < 120; i++)
         {
             run.Wait(0.25);

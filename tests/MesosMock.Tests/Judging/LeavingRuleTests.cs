@@ -13,7 +13,7 @@ public sealed class LeavingRuleTests
         var run = new ScriptedRun();
         var usual = new JobOutcome([new("a", WasLost: false)], ExitCode: null);
         var settings = new JudgeSettings { Kind = FrameworkKind.Batch, Job = usual };
-        var judge = new Judge(run.Framework, settings, run.Simulator.Observers, new HealthHistory());
+        var judge = new Judge(run.Framework, settings, run.Observers, new HealthHistory());
 
         run.Play($"teardown; wait {seconds}");
         judge.Poll(new() { HasProcess = hasProcess });
@@ -29,7 +29,7 @@ public sealed class LeavingRuleTests
     public void A_framework_may_exit_with_an_error_after_a_401(int status, int code, bool mayExit)
     {
         var run = new ScriptedRun().Play("launch web.1");
-        var judge = new Judge(run.Framework, new(), run.Simulator.Observers, new HealthHistory());
+        var judge = new Judge(run.Framework, new(), run.Observers, new HealthHistory());
 
         run.Play($"fault add call.status-noise status={status}; wait 10");
 

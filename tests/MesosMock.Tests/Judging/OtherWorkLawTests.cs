@@ -60,7 +60,7 @@ public sealed class OtherWorkLawTests
         run.Act("expect set apps.mail.replicas=any", 0);
 
         var early = run.Act(Fail, 6.5);
-        var line = Assert.Single(run.Cluster.Simulator.Observers.ObserveHealth());
+        var line = Assert.Single(run.Cluster.Observers.ObserveHealth());
 
         Assert.Equal(["work-0"], early.Judgement?.Problem?.Tasks);
         Assert.Null(early.TimeToRecover);
@@ -83,7 +83,7 @@ public sealed class OtherWorkLawTests
             $"fail 0; launch db@3=sql; {script}; wait 5");
 
         Assert.True(WaitExpression.TryParse($"missing(task(*)) == {missing}", out var wait, out _));
-        Assert.True(wait?.IsMet(run.Hand.Cluster.Simulator.Observers));
+        Assert.True(wait?.IsMet(run.Hand.Cluster.Observers));
     }
 
     [Fact]

@@ -42,9 +42,11 @@ internal sealed class ScriptedRun
 
     public Simulator Simulator => Hand.Cluster.Simulator;
 
+    public Observers Observers => Hand.Cluster.Observers;
+
     public Framework Framework => Simulator.FrameworkTable.Known.Single();
 
-    public JobAccount Jobs => Simulator.Observers.Jobs.Of(Framework);
+    public JobAccount Jobs => Observers.Jobs.Of(Framework);
 
     public ActionStory Story => Hand.Stories[^1];
 
@@ -74,7 +76,7 @@ internal sealed class ScriptedRun
     /// <summary>Lets a judge of the test's own take the present tasks as its baseline.</summary>
     public Judge BeginJudge(JudgeSettings settings, ExpectedWork? earlier = null)
     {
-        var judge = new Judge(Framework, settings, Simulator.Observers, new HealthHistory());
+        var judge = new Judge(Framework, settings, Observers, new HealthHistory());
         judge.AssumeBaseline(learnsWork: true, earlier);
         return judge;
     }

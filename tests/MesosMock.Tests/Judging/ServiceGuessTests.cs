@@ -180,7 +180,7 @@ public sealed class ServiceGuessTests
 
         run.Play("fail web.1; wait 40; fail api.1; wait 2");
 
-        var problem = run.Simulator.Observers.Awaited.History.Last?.Problem;
+        var problem = run.Observers.Awaited.History.Last?.Problem;
         Assert.Equal((0, 2), (problem?.Found, problem?.Expected));
     }
 

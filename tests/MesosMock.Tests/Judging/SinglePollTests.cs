@@ -104,7 +104,7 @@ public sealed class SinglePollTests
     public void A_slow_clock_excuses_a_slow_start_but_not_the_calm_time_which_is_real()
     {
         var run = new ScriptedRun().Play("time speed 0.5");
-        var obstacles = new Obstacles(run.Framework, run.Simulator.Observers);
+        var obstacles = new Obstacles(run.Framework, run.Observers);
         var tasks = new TaskSurvey(run.Framework, run.Simulator, _ => true);
 
         Assert.NotNull(obstacles.Find(new(ProblemKind.TaskStarting, "a"), tasks, () => []));
@@ -115,7 +115,7 @@ public sealed class SinglePollTests
     private static Judge Watch(
         ScriptedRun run, JudgeSettings settings, string script, HostFacts? host = null)
     {
-        var judge = new Judge(run.Framework, settings, run.Simulator.Observers, new HealthHistory());
+        var judge = new Judge(run.Framework, settings, run.Observers, new HealthHistory());
         foreach (var steps in script.Split(';').Append("wait 40"))
         {
             run.Play(steps);

@@ -14,7 +14,7 @@ public sealed class StallTests
         bool wasDue, double now, int standstill)
     {
         var options = TestCluster.Options(1) with { HeartbeatInterval = TimeSpan.FromSeconds(3) };
-        var real = new TestCluster(options).Simulator.Observers.RealTime;
+        var real = new TestCluster(options).Observers.RealTime;
         var time = new FakeTimeProvider();
         using var driver = new RealTimeDriver(real, time, detectsStalls: true);
         driver.EndTurn(wasDue, () => { });
@@ -36,7 +36,7 @@ public sealed class StallTests
         host.World.Subscribe();
         host.Pass(7);
 
-        host.World.Cluster.Simulator.Observers.RealTime.OnStall(TimeSpan.FromMinutes(1));
+        host.World.Cluster.Observers.RealTime.OnStall(TimeSpan.FromMinutes(1));
         host.World.Act("frameworks disconnect all");
         host.ExitCode = crashes ? 1 : null;
 
@@ -69,7 +69,7 @@ public sealed class StallTests
         run.Runner.StarvedUntil = TimeSpan.FromMinutes(1);
         var steady = WaitExpression.Of(new() { OwnTimeout = TimeSpan.FromSeconds(10) });
 
-        while (!steady.IsMet(run.Cluster.Simulator.Observers) && run.Runner.Now < TimeSpan.FromSeconds(10))
+        while (!steady.IsMet(run.Cluster.Observers) && run.Runner.Now < TimeSpan.FromSeconds(10))
         {
             run.Runner.Wait(0.25);
         }
@@ -89,7 +89,7 @@ public sealed class StallTests
             host.Pass(starvedAt);
         }
 
-        host.World.Cluster.Simulator.Observers.RealTime.Starved = TimeSpan.FromMinutes(1);
+        host.World.Cluster.Observers.RealTime.Starved = TimeSpan.FromMinutes(1);
         host.Pass(90);
 
         Assert.Equal(expected, host.Result?.AbortReason);

@@ -218,7 +218,7 @@ public sealed class StatedHealthTests
         var second = run.ExpectRecovery(30, Fail);
 
         Assert.Equal(recovers, second.HasRecovered);
-        Assert.Equal(2, run.Cluster.Simulator.Observers.Awaited.Judge!.Steady!.Replicas);
+        Assert.Equal(2, run.Cluster.Observers.Awaited.Judge!.Steady!.Replicas);
     }
 
     [Theory]
@@ -234,7 +234,7 @@ public sealed class StatedHealthTests
 
         for (var second = 0; second <= 60; second++)
         {
-            Assert.False(steady.IsMet(run.Cluster.Simulator.Observers));
+            Assert.False(steady.IsMet(run.Cluster.Observers));
             run.Wait(1);
         }
 

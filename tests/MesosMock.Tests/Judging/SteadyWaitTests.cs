@@ -58,7 +58,7 @@ public sealed class SteadyWaitTests
         Assert.True(WaitExpression.TryParse("steady", out var steady, out _));
 
         run.Act(line, 0);
-        for (var i = 0; !steady!.IsMet(run.Cluster.Simulator.Observers) && !steady.HasFailed && i < 200; i++)
+        for (var i = 0; !steady!.IsMet(run.Cluster.Observers) && !steady.HasFailed && i < 200; i++)
         {
             run.Wait(1);
         }
@@ -117,7 +117,7 @@ public sealed class SteadyWaitTests
     private static string Wait(HandRun run, int seconds)
     {
         Assert.True(WaitExpression.TryParse("steady", out var steady, out _));
-        for (var i = 0; !steady!.IsMet(run.Cluster.Simulator.Observers) && i < 4 * seconds; i++)
+        for (var i = 0; !steady!.IsMet(run.Cluster.Observers) && i < 4 * seconds; i++)
         {
             run.Wait(0.25);
         }

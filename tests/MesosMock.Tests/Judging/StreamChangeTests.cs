@@ -83,7 +83,7 @@ public sealed class StreamChangeTests
     private Judge BeginJudge()
     {
         var settings = new JudgeSettings { Kind = FrameworkKind.Queue };
-        var judge = new Judge(_framework.Record, settings, _cluster.Simulator.Observers, new HealthHistory());
+        var judge = new Judge(_framework.Record, settings, _cluster.Observers, new HealthHistory());
         judge.AssumeBaseline(learnsWork: true);
         return judge;
     }

@@ -28,7 +28,7 @@ public sealed class VerdictDelayTests
         var options = JobAccountTests.OptionsOf("20s", "kind = 'queue'");
         var run = new HandRun(new(Purpose: Purpose.Queue), options, seconds: 10);
         var simulator = run.Cluster.Simulator;
-        var judge = new Judge(simulator.FrameworkTable.Known.Single(), new(), simulator.Observers, new());
+        var judge = new Judge(simulator.FrameworkTable.Known.Single(), new(), run.Cluster.Observers, new());
         judge.AssumeBaseline(learnsWork: true);
         judge.OnAction();
 
@@ -71,7 +71,7 @@ public sealed class VerdictDelayTests
         var spare = simulator.AgentTable.All.Except(used).First();
         run.Act($"agents partition agent:{SelectorMatcher.ShortIdOf(spare)}", 0);
 
-        var idle = new IdleTime(simulator.Observers);
+        var idle = new IdleTime(run.Cluster.Observers);
         return Enumerable.Range(0, 30).Any(_ =>
         {
             run.Wait(1);

@@ -22,7 +22,7 @@ public sealed class WaitRestartTests
 
         cluster.Apply(new Command.Act(line));
 
-        Assert.Equal(restarts, cluster.Simulator.Observers.Health?.Restarts);
+        Assert.Equal(restarts, cluster.Observers.Health?.Restarts);
     }
 
     [Theory]
@@ -43,7 +43,7 @@ public sealed class WaitRestartTests
         MarkGone(run, "web.1");
 
         Assert.Equal(1, run.Story.TasksHit);
-        Assert.Equal(0, run.Simulator.Observers.Health?.Restarts);
+        Assert.Equal(0, run.Observers.Health?.Restarts);
     }
 
     [Fact]

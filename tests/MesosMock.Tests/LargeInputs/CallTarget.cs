@@ -23,7 +23,7 @@ internal sealed class CallTarget
             WorkDirectory = "/sandboxes",
         };
         _cluster = new(options, new KeptJournal());
-        _cluster.Cluster.StartLinter(new());
+        _cluster.Cluster.Observers.StartLinter(new());
         _cluster.Watch();
         Framework = _cluster.Subscribe(
             "demo", ["web"], FrameworkInfoCapabilityType.ReservationRefinement);

@@ -34,7 +34,7 @@ public sealed class KeptInputTests : IDisposable
             RatioTaskLost = lostRatio,
         };
         _cluster = new(options with { TaskState = failing }, _journal);
-        _cluster.Cluster.StartLinter(new());
+        _cluster.Cluster.Observers.StartLinter(new());
         _framework = _cluster.Subscribe();
         _framework.Acknowledges = true;
         _cluster.Advance(1);

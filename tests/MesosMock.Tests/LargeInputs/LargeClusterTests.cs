@@ -19,7 +19,7 @@ public sealed class LargeClusterTests
     [InlineData(21_000, 1000)]
     public void The_pause_of_conditions_grows_with_the_tasks_up_to_a_second(int tasks, int pause)
     {
-        var pauses = Fill(tasks).Cluster.Simulator.Observers.Pauses;
+        var pauses = Fill(tasks).Cluster.Observers.Pauses;
 
         Assert.Equal(TimeSpan.FromMilliseconds(pause), pauses.OfConditions);
     }
@@ -31,7 +31,7 @@ public sealed class LargeClusterTests
         int tasks, bool isMetAtOnce)
     {
         var cluster = Fill(tasks).Cluster;
-        var real = cluster.Simulator.Observers.RealTime;
+        var real = cluster.Observers.RealTime;
         real.Now = TimeSpan.Zero;
         using var journal = new JournalStore(10, null, TimeProvider.System);
         var waits = new PendingWaits(journal);
@@ -99,7 +99,7 @@ public sealed class LargeClusterTests
         var world = Fill(host.World);
         var time = new FakeTimeProvider();
         using var driver = new RealTimeDriver(
-            world.Cluster.Simulator.Observers.RealTime, time, detectsStalls: true);
+            world.Cluster.Observers.RealTime, time, detectsStalls: true);
         while (host.Done is [])
         {
             PassSecond(TimeSpan.Zero);
@@ -147,7 +147,7 @@ public sealed class LargeClusterTests
     {
         var world = Fill(tasks: 2000);
         var cluster = world.Cluster;
-        var real = cluster.Simulator.Observers.RealTime;
+        var real = cluster.Observers.RealTime;
         var time = new FakeTimeProvider();
         var waitLength = TimeSpan.FromMilliseconds(40);
         using var journal = new JournalStore(10, null, TimeProvider.System);
@@ -188,7 +188,7 @@ public sealed class LargeClusterTests
             var used = Enumerable.Range(agents + 1, agents).Select(world.Cluster.AgentId);
             Fill(world, used.ToHashSet().Contains);
             return () => Assert.True(
-                SpareAgents.Exist(world.Framework.Record.Tasks, world.Cluster.Simulator.Observers));
+                SpareAgents.Exist(world.Framework.Record.Tasks, world.Cluster.Observers));
         });
 
         Assert.Null(excess);

@@ -18,7 +18,7 @@ internal sealed class LintedCluster
         var tasks = options.TaskState with { DelayTaskNextState = second };
         Test = new(options.KeepingTasksRunning() with { TaskState = tasks }, Journal);
         Start = Test.Now;
-        Linter = lint is null ? null : Test.Cluster.StartLinter(lint);
+        Linter = lint is null ? null : Test.Cluster.Observers.StartLinter(lint);
         Linter?.ClosedStreams = Closed;
     }
 

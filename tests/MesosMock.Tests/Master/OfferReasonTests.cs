@@ -134,7 +134,7 @@ public sealed class OfferReasonTests
         cluster.Act("agents maintenance all --in 5s");
         cluster.Advance(6);
 
-        var notes = LaunchReasons.Summarize(cluster.Simulator.Observers).Skip(1).Select(note => note.Text);
+        var notes = LaunchReasons.Summarize(cluster.Observers).Skip(1).Select(note => note.Text);
 
         Assert.Equal(
             ["offers expire after 2 s", "machines are down for maintenance: mesos-agent-0"], notes);
@@ -160,7 +160,7 @@ public sealed class OfferReasonTests
 
         Assert.Equal(
             ["web has launched nothing; it has had no offer", "web is subscribed to no role"],
-            LaunchReasons.Summarize(cluster.Simulator.Observers).Select(note => note.Text));
+            LaunchReasons.Summarize(cluster.Observers).Select(note => note.Text));
     }
 
     [Fact]
@@ -170,7 +170,7 @@ public sealed class OfferReasonTests
         var web = cluster.Subscribe("web");
         cluster.Advance(3);
 
-        var report = OfferReport.Of(cluster.Simulator, web.Id.Value);
+        var report = cluster.Cluster.ReportOffers(web.Id.Value);
 
         Assert.Empty(report.Agents);
         Assert.StartsWith("only 500 agents", report.Warnings[^1].Text);
@@ -224,6 +224,6 @@ public sealed class OfferReasonTests
         new(TestCluster.Options(agents: 1, resources, CapacityMode.Finite));
 
     private static NoOfferWords WordsOf(TestCluster cluster, TestFramework framework) =>
-        cluster.Simulator.Observers.ExplainOffers()
+        cluster.Observers.ExplainOffers()
             .WordsOf(framework.Record.Roles[0], cluster.Simulator.AgentTable[0]);
 }

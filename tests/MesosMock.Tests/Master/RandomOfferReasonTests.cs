@@ -22,7 +22,7 @@ public sealed class RandomOfferReasonTests
             for (var step = 0; step < Steps; step++)
             {
                 random.Step();
-                seen.UnionWith(Compare(random.Cluster.Simulator, $"seed {seed}, step {step}"));
+                seen.UnionWith(Compare(random.Cluster.Cluster, $"seed {seed}, step {step}"));
             }
         }
 
@@ -41,7 +41,7 @@ public sealed class RandomOfferReasonTests
             {
                 asked.Step();
                 asked.Cluster.Cluster.ViewForConsole(asked.Cluster.AgentId(0).Value);
-                asked.Cluster.Simulator.Observers.ExplainOffers().OfAllFrameworks();
+                asked.Cluster.Observers.ExplainOffers().OfAllFrameworks();
                 plain.Step();
             }
 
@@ -53,9 +53,10 @@ public sealed class RandomOfferReasonTests
             .OfType<Effect.Send>().Select(send => TestCluster.Json(send.Event));
     }
 
-    private static IEnumerable<NoOfferCause> Compare(Simulator simulator, string place)
+    private static IEnumerable<NoOfferCause> Compare(ObservedCluster cluster, string place)
     {
-        var reasons = simulator.Observers.ExplainOffers();
+        var simulator = cluster.Simulator;
+        var reasons = cluster.Observers.ExplainOffers();
         var pairs = (
             from framework in simulator.FrameworkTable.Known
             from role in framework.Roles

@@ -26,7 +26,7 @@ public sealed class ExportTests
     [Fact]
     public void An_exported_scenario_has_the_actions_between_a_start_step_and_a_verdict()
     {
-        _world.Cluster.Cluster.StartLinter(new());
+        _world.Cluster.Cluster.Observers.StartLinter(new());
         _world.Launch("web-1.7", "web-1");
         _world.Act("tasks force task(web-1.7) FAILED");
         _world.Launch("web-1.8", "web-1");
@@ -285,7 +285,7 @@ public sealed class ExportTests
             ChangedKeys = hasKeys ? ChangedKeys.Of(loaded.Rows) : null,
         };
         _world = new(options.KeepingTasksRunning());
-        _world.Cluster.Cluster.StartLinter(new());
+        _world.Cluster.Cluster.Observers.StartLinter(new());
         _world.Act("heal");
 
         var text = Write([]).Scenario!.Text;
@@ -318,7 +318,7 @@ public sealed class ExportTests
         // same objects.
         var rule = options.TaskRules[0] with { End = options.TaskRules[0].End.ToList() };
         _world = new(options with { TaskRules = [rule] });
-        _world.Cluster.Cluster.StartLinter(new());
+        _world.Cluster.Cluster.Observers.StartLinter(new());
         _world.Act("heal");
 
         Assert.DoesNotContain("[cluster", Write([]).Scenario!.Text);

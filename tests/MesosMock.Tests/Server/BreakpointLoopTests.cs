@@ -13,7 +13,7 @@ public sealed class BreakpointLoopTests
         using var file = new TemporaryFile();
         var time = new FakeTimeProvider();
         var options = new MasterServerOptions { RecordFile = file.Path };
-        var cluster = new Cluster(options.Cluster, default, new KeptJournal());
+        var cluster = new ObservedCluster(options.Cluster, default, new KeptJournal());
         var clock = new SimulationClock(time, default, 1);
         using (var log = CommandLog.Create(options, default, new()))
         {

@@ -97,7 +97,7 @@ public sealed class CommandLogTests
         var path = temporary.Path;
         using var log = CommandLog.Create(new() { RecordFile = path }, default, new());
         using var loop = new ClusterLoop(
-            new Cluster(new ClusterOptions(), default),
+            new ObservedCluster(new ClusterOptions(), default),
             new SimulationClock(new FakeTimeProvider(), default, 1),
             new StreamHub(NullLogger.Instance),
             new TaskCompletionSource<Exception>(),

@@ -132,7 +132,7 @@ public sealed class AgentAddressTests
 
         static IEnumerable<string> Run(int steps)
         {
-            var cluster = new Cluster(
+            var cluster = new ObservedCluster(
                 TestCluster.Options(agents: 2) with { AgentPort = 5051 }, default);
             var effects = new List<Effect>();
             Assert.True(

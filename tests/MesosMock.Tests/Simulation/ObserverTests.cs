@@ -47,11 +47,11 @@ public sealed class ObserverTests
             _steady = steady!; // parsed, as just asserted
         }
 
-        public ClusterView? View { get; private set; }
+        public ObservedView? View { get; private set; }
 
         public override void AfterStep()
         {
-            _steady.IsMet(World.Cluster.Simulator.Observers);
+            _steady.IsMet(World.Cluster.Observers);
             View = World.Cluster.View;
         }
     }

@@ -297,7 +297,7 @@ public sealed class RealTaskTests
         TaskState answer, int workDone)
     {
         RunExecutor();
-        var jobs = _cluster.Simulator.Observers.Jobs;
+        var jobs = _cluster.Observers.Jobs;
         jobs.TakeAllTasks(_framework.Record);
 
         _cluster.Act("tasks force all FAILED");

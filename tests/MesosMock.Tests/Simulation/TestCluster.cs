@@ -26,9 +26,11 @@ internal sealed class TestCluster
         _firstMaster = Cluster.MasterId;
     }
 
-    public Cluster Cluster { get; }
+    public ObservedCluster Cluster { get; }
 
     public Simulator Simulator => Cluster.Simulator;
+
+    public Observers Observers => Cluster.Observers;
 
     public Instant Now => Cluster.Now;
 
@@ -56,7 +58,7 @@ internal sealed class TestCluster
             TaskState = new() { SendTaskStaging = false },
         };
 
-    public static AgentId AgentIdOf(Cluster cluster, int number) =>
+    public static AgentId AgentIdOf(ObservedCluster cluster, int number) =>
         new($"{cluster.MasterId}-S{number}");
 
     public AgentId AgentId(int number) => new($"{_firstMaster}-S{number}");

@@ -168,7 +168,7 @@ public sealed class DebuggingTests
         var replay = new ManualReplay(export, new(Bug.IgnoresFailed));
         await replay.PlayAsync();
         var cluster = replay.Runner.Cluster;
-        cluster.Simulator.Observers.Scheduler.Played = new("story", export);
+        cluster.Observers.Scheduler.Played = new("story", export);
         cluster.Apply(new Command.Act("expect set timeout=never"));
         cluster.Apply(new Command.Act("expect set timeout=auto"));
 

@@ -24,13 +24,13 @@ internal sealed class HandRun
     {
     }
 
-    public Cluster Cluster => Runner.Cluster;
+    public ObservedCluster Cluster => Runner.Cluster;
 
     public KeptJournal Journal => Runner.Journal;
 
     /// <summary>Laws read the stories each second, so these come without a whole snapshot.
     /// </summary>
-    public IReadOnlyList<ActionStory> Stories => Cluster.Simulator.Observers.Stories.Views;
+    public IReadOnlyList<ActionStory> Stories => Cluster.Observers.Stories.Views;
 
     public SimulatedRunner Runner { get; }
 
@@ -60,8 +60,8 @@ internal sealed class HandRun
     public Judgement Ask(SteadyQuestion question, bool skips = false)
     {
         var steady = WaitExpression.Of(question);
-        var idle = skips ? new IdleTime(Cluster.Simulator.Observers) : null;
-        while (!steady.IsMet(Cluster.Simulator.Observers) && !steady.HasFailed)
+        var idle = skips ? new IdleTime(Cluster.Observers) : null;
+        while (!steady.IsMet(Cluster.Observers) && !steady.HasFailed)
         {
             if (idle?.Track() is { } span)
             {

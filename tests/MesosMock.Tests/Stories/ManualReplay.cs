@@ -48,7 +48,7 @@ internal sealed class ManualReplay(string export, FrameworkTraits traits)
                 Follow(request);
             }
 
-            if (Runner.Cluster.Simulator.Observers.Stories.Drafts is [var first, ..])
+            if (Runner.Cluster.Observers.Stories.Drafts is [var first, ..])
             {
                 Acts(Runner, (Runner.Cluster.Now - first.Head.Time).TotalSeconds);
             }

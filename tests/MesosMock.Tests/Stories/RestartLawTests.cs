@@ -165,7 +165,7 @@ public sealed class RestartLawTests
 
         run.Wait(120);
 
-        Assert.NotNull(run.Cluster.Simulator.Observers.ManualStops.Last?.Return);
+        Assert.NotNull(run.Cluster.Observers.ManualStops.Last?.Return);
         Assert.DoesNotContain(Restart, run.Export());
     }
 

@@ -24,7 +24,7 @@ public sealed class SeveralFrameworksTests
             Design = new() { Timeout = TimeSpan.FromSeconds(40) },
         };
         _cluster = new(options, new KeptJournal());
-        _cluster.Cluster.StartLinter(new());
+        _cluster.Cluster.Observers.StartLinter(new());
         _shop = Start("shop", 0, 1);
         _blog = Start("blog", 1, 2);
         Wait(20);
@@ -200,7 +200,7 @@ public sealed class SeveralFrameworksTests
         Assert.Equal("recovered, 2 of 2 running in shop", passed.Summary);
         Assert.Equal("fail task web-0.1 of blog", Story.Title);
         Assert.Equal("blog: 1 task still missing: web-0", Story.Summary);
-        var timeline = _cluster.Simulator.Observers.Timeline!.Read(); // there is a journal
+        var timeline = _cluster.Observers.Timeline!.Read(); // there is a journal
         var rows = new PictureRows(timeline, new(0, timeline.Seconds)).Arrange(countMax: 10);
         Assert.StartsWith("missing", rows.Single(row => row.Label == "web-0 of blog").Note);
         Assert.StartsWith("back", rows.Single(row => row.Label == "web-0 of shop").Note);
@@ -276,7 +276,7 @@ public sealed class SeveralFrameworksTests
     public void A_copied_framework_is_tested_only_once_it_has_subscribed()
     {
         var cluster = Import.RunningTaskTests.Start(out _);
-        var observers = cluster.Simulator.Observers;
+        var observers = cluster.Observers;
         var atStart = observers.Tested;
 
         cluster.Subscribe("mine");
@@ -307,7 +307,7 @@ public sealed class SeveralFrameworksTests
         const double Stride = 0.25;
         for (var passed = 0.0; passed < seconds; passed += Stride)
         {
-            _cluster.Simulator.Observers.RealTime.Now += TimeSpan.FromSeconds(Stride);
+            _cluster.Observers.RealTime.Now += TimeSpan.FromSeconds(Stride);
             _cluster.Advance(Stride);
             _tenants.ForEach(tenant => tenant.Tick());
         }
@@ -316,7 +316,7 @@ public sealed class SeveralFrameworksTests
     private Judgement Ask(SteadyQuestion question)
     {
         var steady = WaitExpression.Of(question with { Timeout = TimeSpan.FromSeconds(40) });
-        for (var i = 0; i < 1_000 && !steady.IsMet(_cluster.Cluster.Simulator.Observers) && !steady.HasFailed; i++)
+        for (var i = 0; i < 1_000 && !steady.IsMet(_cluster.Observers) && !steady.HasFailed; i++)
         {
             Wait(0.25);
         }

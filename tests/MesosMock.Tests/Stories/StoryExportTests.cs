@@ -63,15 +63,15 @@ public sealed class StoryExportTests
     public void An_export_runs_the_work_command_before_its_first_wait_and_keeps_the_flags()
     {
         var run = Play($"{Fail}@20");
-        var simulator = run.Cluster.Simulator;
-        simulator.Observers.Scheduler.Flags = new("submit job", "wipe", "ask", IsSupervised: true)
+        var scheduler = run.Cluster.Observers.Scheduler;
+        scheduler.Flags = new("submit job", "wipe", "ask", IsSupervised: true)
         {
             Folder = "build",
             Variables = ["MASTER={url}", "TOKEN"],
         };
 
         var (export, _) = ScenarioWriter.Write(
-            new("a.toml", new ClusterView(simulator), new HashSet<long>()));
+            new("a.toml", run.Cluster.View, new HashSet<long>()));
 
         Assert.Contains("do = \"work\" },\n  { wait = ", export?.Body);
         Assert.Contains(

@@ -43,7 +43,7 @@ public sealed class SuccessionTests
         var story = run.Act($"tasks force task:{old.Id.Value} FAILED", 20);
 
         var next = RunningTaskOf(Victim, run);
-        var timeline = run.Cluster.Simulator.Observers.Timeline!.Read();
+        var timeline = run.Cluster.Observers.Timeline!.Read();
         var lanes = timeline.Lanes.Where(lane => lane.Kind == LaneKind.Task);
         Assert.Equal(StoryOutcome.Recovered, story.Outcome);
         Assert.Equal(old.Replica, next.Replica);

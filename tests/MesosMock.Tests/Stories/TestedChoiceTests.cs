@@ -156,7 +156,7 @@ public sealed class TestedChoiceTests
         Assert.Equal(("flawed", verdict), (result.Framework.Name, result.Verdict));
         Assert.Contains("[told]", text);
 
-        void Inherit(Cluster cluster)
+        void Inherit(ObservedCluster cluster)
         {
             foreach (var part in state.Running)
             {

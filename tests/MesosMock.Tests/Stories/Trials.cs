@@ -87,13 +87,13 @@ internal static class Trials
 
     /// <summary>Picks an old task to fail: it is most likely a service, which the framework has to
     /// replace.</summary>
-    private static TaskView? FindTask(ClusterView view) => view.Frameworks
+    private static TaskView? FindTask(ObservedView view) => view.Frameworks
         .Where(framework => framework.IsConnected)
         .SelectMany(framework => framework.Tasks)
         .FirstOrDefault(task => task.State == TaskState.Running
             && view.FindAgent(task.AgentId)?.Condition == AgentCondition.Well);
 
-    private static string Fill(string line, TaskView task, ClusterView view) => Regex.Replace(
+    private static string Fill(string line, TaskView task, ObservedView view) => Regex.Replace(
         line,
         "{(task|agent|framework)}",
         match => match.Groups[1].Value is var kind && kind == "task"

@@ -134,7 +134,7 @@ public sealed class RunResultsTests
         var run = new HandRun(Bug.IgnoresFailed);
         run.Act(Fail, 130);
         var moment = new ClusterMoment(run.Stories[0].Time, run.Stories[0].Sequence);
-        run.Cluster.Simulator.Observers.Scheduler.Update(SchedulerConsoleTests.Running with
+        run.Cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running with
         {
             Output = [new(1, OutputSource.Stdout, "<script>alert(1)</script>") { At = moment }],
         });
@@ -176,10 +176,10 @@ public sealed class RunResultsTests
         Task<ClusterResults?> ReadAsync() => Task.FromResult<ClusterResults?>(
             new(run.Cluster.View.StartedAt, run.Stories, Checks: [], LintView.Off));
 
-        Task<ClusterView?> TakeViewAsync()
+        Task<ObservedView?> TakeViewAsync()
         {
             time.Advance(TimeSpan.FromSeconds(1));
-            return Task.FromResult<ClusterView?>(run.Cluster.ViewForConsole());
+            return Task.FromResult<ObservedView?>(run.Cluster.ViewForConsole());
         }
     }
 
@@ -193,7 +193,7 @@ public sealed class RunResultsTests
         var results = new ClusterResults(run.Cluster.View.StartedAt, [], Checks: [], LintView.Off);
         var source = new ResultSource(
             () => Task.FromResult<ClusterResults?>(results),
-            () => Task.FromResult<ClusterView?>(run.Cluster.ViewForConsole()));
+            () => Task.FromResult<ObservedView?>(run.Cluster.ViewForConsole()));
         await keeper.UpdateAsync(source, isLast: false);
         var failures = keeper.Failures.All;
 

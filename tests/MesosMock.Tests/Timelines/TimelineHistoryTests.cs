@@ -164,5 +164,6 @@ public sealed class TimelineHistoryTests
         Assert.Equal(local, console.Screen);
     }
 
-    private static Timeline TimelineOf(Cluster cluster) => cluster.ViewForConsole().Timeline!;
+    private static Timeline TimelineOf(ObservedCluster cluster) =>
+        cluster.ViewForConsole().Timeline!;
 }

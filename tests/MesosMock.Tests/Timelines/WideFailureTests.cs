@@ -67,7 +67,7 @@ public sealed class WideFailureTests
 
     private void AssertOnlyRecoveries(int running)
     {
-        var timeline = _cluster.Simulator.Observers.Timeline!.Read(); // the cluster has a journal
+        var timeline = _cluster.Observers.Timeline!.Read(); // the cluster has a journal
         var rows = new PictureRows(timeline, new(0, timeline.Seconds)).Arrange(countMax: 1000);
 
         Assert.Equal(running, _fleet.Record.TaskCounts.Living);

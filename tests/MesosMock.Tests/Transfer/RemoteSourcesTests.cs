@@ -3,7 +3,7 @@ namespace MesosMock.Tests.Transfer;
 /// <summary>Tests what a console keeps of the journal and the traffic of a remote mock.</summary>
 public sealed class RemoteSourcesTests
 {
-    private static readonly ClusterView View = new TestCluster().Cluster.View;
+    private static readonly ObservedView View = new TestCluster().Cluster.View;
 
     [Fact]
     public void A_remote_console_finds_journal_entries_by_sequence_number_despite_gaps()

@@ -131,11 +131,11 @@ public sealed class SnapshotTests
     public void A_played_scenario_reaches_a_remote_console_also_without_a_process(bool hasProcess)
     {
         var cluster = Crowd(tasks: 4).Cluster;
-        var watch = cluster.Simulator.Observers.Scheduler;
+        var watch = cluster.Observers.Scheduler;
         watch.Update(hasProcess ? new("demo") : null);
         watch.Played = new("a story", "");
 
-        var came = _journey.Send(new() { View = new ClusterView(cluster.Simulator) }).View;
+        var came = _journey.Send(new() { View = cluster.View }).View;
 
         Assert.Equal("a story", came?.Played?.Title);
         Assert.Equal(hasProcess, came?.Scheduler is not null);
@@ -146,7 +146,7 @@ public sealed class SnapshotTests
     public void Lint_findings_reach_a_remote_console_intact_and_again_when_they_change()
     {
         var cluster = new TestCluster(journal: new KeptJournal());
-        _ = cluster.Cluster.StartLinter(new() { Ignore = ["*@other"] });
+        _ = cluster.Cluster.Observers.StartLinter(new() { Ignore = ["*@other"] });
         TestFramework[] frameworks = [cluster.Subscribe("demo"), cluster.Subscribe("other")];
 
         for (var count = 1; count <= 2; count++)

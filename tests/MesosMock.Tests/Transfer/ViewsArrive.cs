@@ -42,7 +42,7 @@ internal sealed class ViewsArrive(World world) : Rule(world)
             ? null
             : "a fault is for other tasks");
 
-    private static IEnumerable<string> TargetsOf(ClusterView view) =>
+    private static IEnumerable<string> TargetsOf(ObservedView view) =>
         from fault in view.Faults
         from framework in view.Frameworks
         from task in framework.Tasks

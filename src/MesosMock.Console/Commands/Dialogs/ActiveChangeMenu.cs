@@ -101,7 +101,7 @@ internal static class ActiveChangeMenu
         };
     }
 
-    private static string NoteOf(ActiveChange item, ClusterView? view)
+    private static string NoteOf(ActiveChange item, ObservedView? view)
     {
         var isActive =
             view is not null && view.ActiveChanges.Any(other => other.KeyLine == item.KeyLine);

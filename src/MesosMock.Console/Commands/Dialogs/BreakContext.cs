@@ -43,7 +43,7 @@ internal sealed class BreakContext(ConsoleContext console)
         .Finish();
 
     private static IEnumerable<ToneText> WriteOutput(
-        ClusterView view, int width, Func<string, int, IReadOnlyList<string>> wrap)
+        ObservedView view, int width, Func<string, int, IReadOnlyList<string>> wrap)
     {
         if (view.Scheduler is not { Output: [_, ..] lines })
         {
@@ -68,7 +68,7 @@ internal sealed class BreakContext(ConsoleContext console)
         _ => true,
     };
 
-    private List<ToneText> WriteMessages(ClusterView view, int count)
+    private List<ToneText> WriteMessages(ObservedView view, int count)
     {
         if (console.Sources.Traffic?.Read(_lastSequence) is [.., var last] news)
         {

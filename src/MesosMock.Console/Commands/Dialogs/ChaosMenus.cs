@@ -191,7 +191,7 @@ internal static class ChaosMenus
     }
 
     /// <returns>Null if the name would not tell the framework from another.</returns>
-    private static FrameworkView? FindFramework(string id, ClusterView? view)
+    private static FrameworkView? FindFramework(string id, ObservedView? view)
     {
         var found = view?.Frameworks.Concat(view.CompletedFrameworks)
             .Concat(view.UnrecoveredFrameworks)

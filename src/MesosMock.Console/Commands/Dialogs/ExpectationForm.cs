@@ -41,7 +41,7 @@ internal static class ExpectationForm
     private static string HelpOf(Row row) =>
         row.Key == RunTimes.Key ? row.Field.Help : $"{row.Field.Help}; config key: {row.Key}";
 
-    private static Row[] MainRowsOf(Expectation expectation, ClusterView view)
+    private static Row[] MainRowsOf(Expectation expectation, ObservedView view)
     {
         var stated = expectation.Stated;
         var rules = view.Options.TaskRules;

@@ -3,7 +3,7 @@ namespace MesosMock.Console.Commands;
 /// <summary>Opens the pages that describe an agent, a framework or an offer.</summary>
 internal static class Explanations
 {
-    public static void OfAgent(AgentView agent, ClusterView view, ConsoleContext context)
+    public static void OfAgent(AgentView agent, ObservedView view, ConsoleContext context)
     {
         var id = agent.Id.Value;
         var page = CreatePage($"agent {ShortId.Of(id)}", Descriptions.Of(agent, view));
@@ -13,7 +13,7 @@ internal static class Explanations
     }
 
     public static void OfFramework(
-        FrameworkView framework, ClusterView view, ConsoleContext context)
+        FrameworkView framework, ObservedView view, ConsoleContext context)
     {
         var name = framework.Info.Name;
         var page = CreatePage($"framework {name}", Descriptions.Of(framework, view));
@@ -23,7 +23,7 @@ internal static class Explanations
         context.Open(page);
     }
 
-    public static void OfOffer(OfferRow row, ClusterView view, ConsoleContext context)
+    public static void OfOffer(OfferRow row, ObservedView view, ConsoleContext context)
     {
         var title = $"offer {ShortNames.Of(row.Offer.Id.Value)}";
         var page = CreatePage(title, Descriptions.Of(row, view));
@@ -32,7 +32,7 @@ internal static class Explanations
     }
 
     public static void AddFindings(
-        DescriptionPage page, Finding[] findings, ClusterView view, ConsoleContext context)
+        DescriptionPage page, Finding[] findings, ObservedView view, ConsoleContext context)
     {
         if (findings.Length > 0)
         {
@@ -44,7 +44,7 @@ internal static class Explanations
 
     /// <summary>Opens the Lint pane with a search text for the findings of one framework.</summary>
     public static void ShowFindings(
-        IReadOnlyList<Finding> findings, ClusterView view, ConsoleContext context) =>
+        IReadOnlyList<Finding> findings, ObservedView view, ConsoleContext context) =>
         context.Goto($"lint /{FindingText.FilterOf(findings, view.Lint)}");
 
     /// <summary>Creates a description that shows empty fields, too: a missing role, capability or

@@ -30,7 +30,7 @@ internal static class JobPatternForm
         ];
     }
 
-    private static string? FindName(TargetKey key, ClusterView? view) => view?.Frameworks
+    private static string? FindName(TargetKey key, ObservedView? view) => view?.Frameworks
         .Where(framework => key.Framework is "" || framework.Id.Value == key.Framework)
         .SelectMany(framework => framework.Tasks)
         .FirstOrDefault(task => task.Id.Value == key.Id)?.Info.Name;

@@ -31,7 +31,7 @@ internal sealed class StoryPage(StoryEntry first, ConsoleContext context) : Page
     protected override IEnumerable<KeyBinding> CreateOwnBindings() =>
         new StoryKeys(context, () => _entry).Create();
 
-    private List<ToneText> ListLines(ClusterView view)
+    private List<ToneText> ListLines(ObservedView view)
     {
         List<ToneText> lines = [.. StepLines.All(_entry.Run?.Steps ?? [])];
         if (_entry.Told is { } told)

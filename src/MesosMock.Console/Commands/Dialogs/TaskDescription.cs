@@ -2,7 +2,7 @@ namespace MesosMock.Console.Commands;
 
 internal static class TaskDescription
 {
-    public static void Open(TaskView task, ClusterView view, ConsoleContext context)
+    public static void Open(TaskView task, ObservedView view, ConsoleContext context)
     {
         var page = new DescriptionPage($"task {task.Label.Text}");
         AddFacts(task, view, page);
@@ -16,7 +16,7 @@ internal static class TaskDescription
         context.Open(page);
     }
 
-    private static void AddFacts(TaskView task, ClusterView view, DescriptionPage page)
+    private static void AddFacts(TaskView task, ObservedView view, DescriptionPage page)
     {
         var framework = view.FindFrameworkName(task.FrameworkId);
         var labels = task.Info.Labels?.Items ?? [];
@@ -48,7 +48,7 @@ internal static class TaskDescription
         page.AddFact("Launched", $"{JournalTrail.TimeOf(task.LaunchedAt):HH:mm:ss.fff}, {age} ago");
     }
 
-    private static string StateOf(TaskView task, ClusterView view)
+    private static string StateOf(TaskView task, ObservedView view)
     {
         var state = TaskStateText.WordOf(task.State);
         if (UnconfirmedTasks.Explain(task, view) is { } doubt)

@@ -37,7 +37,7 @@ internal sealed class ExperimentRun(Experiment experiment, TriedFramework framew
     /// <param name="targets">The framework in it; null while it is away.</param>
     /// <returns>The actions that are due. Those of a pair go out together, since a framework may be
     /// back before the next snapshot.</returns>
-    public IReadOnlyList<Intent.Act> Advance(ClusterView view, ExperimentTargets? targets)
+    public IReadOnlyList<Intent.Act> Advance(ObservedView view, ExperimentTargets? targets)
     {
         if (_unanswered is not [] || State != CheckState.Playing || !IsStepDue(view))
         {
@@ -93,7 +93,7 @@ internal sealed class ExperimentRun(Experiment experiment, TriedFramework framew
 
     /// <summary>Ends the run at its last verdict, or at the first one that is no recovery.
     /// </summary>
-    private bool IsStepDue(ClusterView view)
+    private bool IsStepDue(ObservedView view)
     {
         if (Done == 0)
         {

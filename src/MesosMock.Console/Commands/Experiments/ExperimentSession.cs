@@ -43,7 +43,7 @@ internal sealed class ExperimentSession(ConsoleContext context)
 
     private string Key => context.KeyOf(KeyName, context.PaneBindings());
 
-    public void Update(ClusterView view)
+    public void Update(ObservedView view)
     {
         context.Tried.Update(view, context.Verdicts.Current, context.Sources.Demo?.Bug);
 
@@ -164,7 +164,7 @@ internal sealed class ExperimentSession(ConsoleContext context)
         }
     }
 
-    private void Advance(ClusterView view)
+    private void Advance(ObservedView view)
     {
         if (_run is not { } run)
         {

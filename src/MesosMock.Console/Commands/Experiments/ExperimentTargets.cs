@@ -4,7 +4,7 @@ using MesosMock.Simulation.Emulation;
 namespace MesosMock.Console.Commands;
 
 /// <summary>What experiments can hit in one snapshot of a framework.</summary>
-internal sealed class ExperimentTargets(FrameworkView framework, ClusterView view)
+internal sealed class ExperimentTargets(FrameworkView framework, ObservedView view)
 {
     // Each app adds several experiments, and many apps usually share their code.
     private const int ServiceAppsMax = 3;

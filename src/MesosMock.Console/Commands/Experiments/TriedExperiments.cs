@@ -22,7 +22,7 @@ internal sealed class TriedExperiments
     /// <param name="view">The cluster.</param>
     /// <param name="entries">Its verdicts.</param>
     /// <param name="bug">The bug that is planted now; null for none.</param>
-    public void Update(ClusterView view, IReadOnlyList<StoryEntry> entries, BugChoice? bug)
+    public void Update(ObservedView view, IReadOnlyList<StoryEntry> entries, BugChoice? bug)
     {
         // A check has a verdict of its own.
         var stories = entries.Where(entry => entry.Run is null or { Entry.IsReplay: true })

@@ -133,7 +133,7 @@ internal static class SchedulerKeys
             && ChooseTested(view).Untested is null;
     }
 
-    private static TestedChoice ChooseTested(ClusterView view) =>
+    private static TestedChoice ChooseTested(ObservedView view) =>
         TestedChoice.Of(view, StoryChoice.FindToReplay(view)?.Sequence);
 
     private static Action<string>? FindDebugger(ConsoleContext context) =>
@@ -203,7 +203,7 @@ internal static class SchedulerKeys
             : null;
     }
 
-    private static bool HasOnlyGoodStories(ClusterView view) =>
+    private static bool HasOnlyGoodStories(ObservedView view) =>
         view.Scheduler is not { State: SchedulerState.Exited }
         && view.Stories.Any(story => story.Source == StorySource.Action || story.FirstHit > 0)
         && StoryChoice.FindToReplay(view) is null;

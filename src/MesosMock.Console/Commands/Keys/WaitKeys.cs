@@ -64,7 +64,8 @@ internal static class WaitKeys
         _ => "bring them back",
     };
 
-    private static ToneText? SuggestForDoubt(Doubt? doubt, ClusterView view, ConsoleContext context)
+    private static ToneText? SuggestForDoubt(
+        Doubt? doubt, ObservedView view, ConsoleContext context)
     {
         var ofProcess = doubt?.Kind == DoubtKind.FaultActive
             ? view.ActiveChanges.FirstOrDefault(one => one.Kind == ActiveChangeKind.Scheduler)

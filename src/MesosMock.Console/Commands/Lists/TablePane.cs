@@ -39,7 +39,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>The columns; read once.</summary>
     protected abstract IReadOnlyList<TableColumn<TRow>> Columns { get; }
 
-    protected ClusterView? View { get; private set; }
+    protected ObservedView? View { get; private set; }
 
     protected TableModel<TRow> Model => _model ??= new(Columns, KeyOf)
     {
@@ -73,7 +73,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
 
     private string Noun => Targets is { } kind ? ChaosMenus.NounOf(kind) : "";
 
-    public override void Update(ClusterView view)
+    public override void Update(ObservedView view)
     {
         // A pane that was paused before the first snapshot still shows that snapshot.
         var isFirstSnapshot = View is null;
@@ -185,7 +185,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
         };
 
     /// <summary>The rows of a snapshot.</summary>
-    protected abstract IReadOnlyList<TRow> RowsOf(ClusterView view);
+    protected abstract IReadOnlyList<TRow> RowsOf(ObservedView view);
 
     protected abstract string IdOf(TRow row);
 
@@ -225,7 +225,7 @@ internal abstract class TablePane<TRow>(char number, string title, TargetKind? t
     /// <summary>The pane's keys that give way to the shared ones in the classic key map.</summary>
     protected virtual IEnumerable<KeyBinding> CreateLastBindings() => [];
 
-    protected virtual void Explain(TRow row, ClusterView view, ConsoleContext context) =>
+    protected virtual void Explain(TRow row, ObservedView view, ConsoleContext context) =>
         IsDetailed = !IsDetailed;
 
     protected virtual void Describe(TRow row, ConsoleContext context)

@@ -56,7 +56,7 @@ internal sealed class Talk(ConsoleApp app)
         _resets = earlier._resets;
     }
 
-    public void Update(ClusterView view)
+    public void Update(ObservedView view)
     {
         if (view.Origin.Resets != _resets)
         {
@@ -149,7 +149,7 @@ internal sealed class Talk(ConsoleApp app)
         return step.AwaitsSteady && !isSteady ? TalkWait.Steady : null;
     }
 
-    private bool IsDemoStarting(ClusterView view)
+    private bool IsDemoStarting(ObservedView view)
     {
         if (Context.Sources.Demo is not { PlantedAt: var plantedAt } || plantedAt == default
             || view.Scheduler is { State: SchedulerState.Exited })

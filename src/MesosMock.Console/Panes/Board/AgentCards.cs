@@ -3,7 +3,7 @@ using System.Drawing;
 namespace MesosMock.Console.Panes;
 
 /// <summary>Draws an agent as a card with its tasks and its offers.</summary>
-internal sealed class AgentCards(BoardPicture picture, ClusterView view)
+internal sealed class AgentCards(BoardPicture picture, ObservedView view)
 {
     private const int BarWidthMax = 20;
 

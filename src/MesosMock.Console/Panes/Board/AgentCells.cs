@@ -4,7 +4,7 @@ namespace MesosMock.Console.Panes;
 /// one with the worst trouble, or else the busiest.</summary>
 /// <remarks>One object serves all keys until the next snapshot. Reading 10,000 agents anew for each
 /// key took 7 of the 50 ms from the key to the screen.</remarks>
-internal sealed class AgentCells(BoardLayout layout, ClusterView view)
+internal sealed class AgentCells(BoardLayout layout, ObservedView view)
 {
     public const string Legend =
         $"▃▅▇ CPUs in use  · no task  {ThemeMarks.Lost} task in trouble  "
@@ -26,7 +26,7 @@ internal sealed class AgentCells(BoardLayout layout, ClusterView view)
 
     private PlacedText[] Totals => field ??= [.. SumUpGroups()];
 
-    public bool IsFor(BoardLayout other, ClusterView otherView) =>
+    public bool IsFor(BoardLayout other, ObservedView otherView) =>
         ReferenceEquals(other, layout) && otherView == view;
 
     public void Draw(BoardPicture picture)

@@ -5,7 +5,7 @@ namespace MesosMock.Console.Panes;
 /// <summary>Draws an agent in one line, from left to right: its name, its use or its trouble, its
 /// offers, and its tasks. A row names the tasks, and a tile has a symbol for each.</summary>
 internal sealed class AgentLine(
-    BoardPicture picture, ClusterView view, BoardAgent agent, Rectangle area)
+    BoardPicture picture, ObservedView view, BoardAgent agent, Rectangle area)
 {
     public const string Divider = "│";
 

@@ -22,7 +22,7 @@ internal sealed class BoardAgents
 
     public BoardAgent? Find(AgentId id) => _byId.GetValueOrDefault(id);
 
-    public void Update(ClusterView view)
+    public void Update(ObservedView view)
     {
         List<AgentView> newcomers = [];
         var known = 0;
@@ -62,10 +62,10 @@ internal sealed class BoardAgents
         PresentCount = All.Count - Troubled.Count(one => one.View.HasLeft);
     }
 
-    private static bool IsVacant(BoardAgent place, ClusterView view) =>
+    private static bool IsVacant(BoardAgent place, ObservedView view) =>
         view.FindAgent(place.View.Id) is not { IsRegistered: true };
 
-    private static IEnumerable<TaskView> FindJustEnded(FrameworkView framework, ClusterView view)
+    private static IEnumerable<TaskView> FindJustEnded(FrameworkView framework, ObservedView view)
     {
         var ended = framework.CompletedTasks;
         var newestFirst = Enumerable.Range(1, Math.Min(ended.Count, EndedMax))
@@ -74,7 +74,7 @@ internal sealed class BoardAgents
             .Where(task => task.State != TaskState.Finished);
     }
 
-    private static bool HasJustEnded(TaskView task, ClusterView view)
+    private static bool HasJustEnded(TaskView task, ObservedView view)
     {
         if (task.Statuses.Count == 0)
         {
@@ -99,7 +99,7 @@ internal sealed class BoardAgents
 
     /// <summary>Gives new agents their places, and drops those that the cluster has forgotten.
     /// </summary>
-    private void Admit(List<AgentView> newcomers, ClusterView view)
+    private void Admit(List<AgentView> newcomers, ObservedView view)
     {
         Dictionary<string, BoardAgent> vacantByAddress = [];
         foreach (var place in All.Where(place => IsVacant(place, view)))
@@ -140,7 +140,7 @@ internal sealed class BoardAgents
             && (added.Count == 0 || !agent.HasLeft);
     }
 
-    private void AddDepartedTasks(ClusterView view)
+    private void AddDepartedTasks(ObservedView view)
     {
         foreach (var framework in view.Frameworks)
         {

@@ -4,7 +4,7 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>Draws the groups and the agents of a layout, and the line about the cursor below them.
 /// </summary>
-internal sealed class BoardBody(BoardPicture picture, ClusterView view, BoardLayout layout)
+internal sealed class BoardBody(BoardPicture picture, ObservedView view, BoardLayout layout)
 {
     private ILookup<AgentCondition, BoardAgent> ByCondition => field ??=
         layout.Slots.Select(slot => slot.Agents[0]).ToLookup(agent => agent.View.Condition);

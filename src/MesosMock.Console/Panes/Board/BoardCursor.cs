@@ -29,7 +29,7 @@ internal sealed class BoardCursor(BoardAgents agents)
 
     /// <summary>Follows the task under the cursor into a new snapshot, or to its replacement if the
     /// board shows that.</summary>
-    public void Update(ClusterView view, BoardScope scope)
+    public void Update(ObservedView view, BoardScope scope)
     {
         // A new master learns of the tasks agent by agent, so its oldest task keeps changing.
         var isAmidFailover = Task is not null && view.AwaitedAgents.Count > 0;
@@ -104,7 +104,7 @@ internal sealed class BoardCursor(BoardAgents agents)
 
     /// <summary>Of the oldest running tasks, the first on the board, so that a seed repeats it.
     /// </summary>
-    private TaskView? FindFirstTask(ClusterView view)
+    private TaskView? FindFirstTask(ObservedView view)
     {
         var running = agents.All.Where(agent => agent.View.Tasks.Count > 0).Take(FirstAgents)
             .SelectMany(agent => agent.View.Tasks.Take(FirstTasks))

@@ -3,7 +3,7 @@ using MesosMock.Protocol.V1;
 namespace MesosMock.Console.Panes;
 
 /// <summary>Opens the page that describes what the board's cursor is on.</summary>
-internal sealed class BoardDescription(ClusterView view, ConsoleContext context)
+internal sealed class BoardDescription(ObservedView view, ConsoleContext context)
 {
     // The page of a group lists at most this many agents.
     private const int ListedMax = 1_000;

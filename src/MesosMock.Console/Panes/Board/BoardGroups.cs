@@ -158,7 +158,7 @@ internal sealed record BoardGroup(string Name, string Label, BoardAgent[] Agents
 
     /// <summary>The condition that selects the members and no others, such as <c>rack=r2</c>; null
     /// if there is none.</summary>
-    public string? FindCondition(ClusterView view)
+    public string? FindCondition(ObservedView view)
     {
         if (Attribute is not { } attribute)
         {
@@ -172,7 +172,7 @@ internal sealed record BoardGroup(string Name, string Label, BoardAgent[] Agents
             .FirstOrDefault(condition => SelectsMembers(condition, view));
     }
 
-    private bool SelectsMembers(string condition, ClusterView view)
+    private bool SelectsMembers(string condition, ObservedView view)
     {
         if (!Selector.TryParse($"agent({condition})", out var selector, out _) || selector is null)
         {

@@ -15,12 +15,12 @@ internal sealed class BoardHead(ConsoleSources sources)
     // The rows follow the most frameworks so far, so that no agent moves when one leaves.
     private int _frameworksMax;
 
-    public void Update(ClusterView view) => _frameworksMax = Math.Max(
+    public void Update(ObservedView view) => _frameworksMax = Math.Max(
         _frameworksMax, view.Health is [] ? view.Frameworks.Count : view.Health.Count);
 
     /// <summary>No failure changes the number of rows, so that the agents keep their places.
     /// </summary>
-    public int CountRows(Size board, ClusterView view) =>
+    public int CountRows(Size board, ObservedView view) =>
         CountFrameworkRows(board) + (view.Master.All.Count > 1 ? 1 : 0);
 
     /// <param name="picture">The board.</param>
@@ -29,7 +29,7 @@ internal sealed class BoardHead(ConsoleSources sources)
     /// <param name="limitsKey">The key that turns the time limits off; null for none.</param>
     public void Draw(
         BoardPicture picture,
-        ClusterView view,
+        ObservedView view,
         Func<FrameworkHealth, Trend?> trendOf,
         string? limitsKey)
     {
@@ -122,7 +122,7 @@ internal sealed class BoardHead(ConsoleSources sources)
 
     /// <returns>Null if the master knows everything that is running, and at least one
     /// framework.</returns>
-    private static string? DescribeUnknown(ClusterView view)
+    private static string? DescribeUnknown(ObservedView view)
     {
         var count = view.UnknownTaskCount;
         if (count == 0)
@@ -136,7 +136,7 @@ internal sealed class BoardHead(ConsoleSources sources)
         return $"{tasks}, unknown to the master{owners}";
     }
 
-    private static void DrawMasters(BoardPicture picture, ClusterView view, int y)
+    private static void DrawMasters(BoardPicture picture, ObservedView view, int y)
     {
         var line = new TextLine();
         foreach (var master in view.Master.All)

@@ -29,7 +29,7 @@ internal sealed class BoardHeight(BoardHead head)
     /// <summary>The rows stay until the terminal, the number of agents or the user's groups
     /// change. A further framework's line gets a row only if the agents would otherwise be drawn
     /// smaller.</summary>
-    public BoardNeed Choose(BoardRoom room, BoardScope scope, ClusterView? view)
+    public BoardNeed Choose(BoardRoom room, BoardScope scope, ObservedView? view)
     {
         if (view is null || scope.AllAgents is [])
         {

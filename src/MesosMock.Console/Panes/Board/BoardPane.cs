@@ -21,7 +21,7 @@ internal sealed class BoardPane : Pane
     private BoardAgents _agents;
     private BoardScope _scope;
     private BoardCursor _cursor;
-    private ClusterView? _view;
+    private ObservedView? _view;
     private string _troubleKey = "";
     private string _openKey = "";
     private string? _limitsKey;
@@ -89,7 +89,7 @@ internal sealed class BoardPane : Pane
 
     public override BoardNeed FindNeed(BoardRoom room) => _height.Choose(room, _scope, _view);
 
-    public override void Watch(ClusterView view)
+    public override void Watch(ObservedView view)
     {
         if (_watchedRun != view.StartedAt)
         {
@@ -100,7 +100,7 @@ internal sealed class BoardPane : Pane
         _trends.Watch(view);
     }
 
-    public override void Update(ClusterView view)
+    public override void Update(ObservedView view)
     {
         // Finding a key may need the picture, so it cannot be done while the picture is drawn.
         _troubleKey = FindKey(NextTrouble);
@@ -349,7 +349,7 @@ internal sealed class BoardPane : Pane
 
     /// <summary>The history of the framework under the cursor, also by one of its tasks. On an
     /// agent, the chart stays with the framework that it had.</summary>
-    private Trend? FindChartedTrend(ClusterView view)
+    private Trend? FindChartedTrend(ObservedView view)
     {
         var isOnLine = Cursor.Kind is BoardKind.Framework or BoardKind.Jobs;
         FrameworkId?[] wanted =

@@ -12,12 +12,12 @@ internal sealed class CardTaskRows
     private const int AgeWidth = 6;
 
     private readonly BoardPicture _picture;
-    private readonly ClusterView _view;
+    private readonly ObservedView _view;
     private readonly int _width;
     private readonly List<Column> _columns = [];
 
     public CardTaskRows(
-        BoardPicture picture, ClusterView view, IReadOnlyList<TaskView> tasks, int width)
+        BoardPicture picture, ObservedView view, IReadOnlyList<TaskView> tasks, int width)
     {
         _picture = picture;
         _view = view;

@@ -2,7 +2,7 @@ namespace MesosMock.Console.Panes;
 
 /// <summary>Says in one line what the board's cursor is on, since rows and tiles leave out much of
 /// what a card has.</summary>
-internal sealed class CursorText(ClusterView view)
+internal sealed class CursorText(ObservedView view)
 {
     private readonly TextLine _line = new();
 

@@ -9,7 +9,7 @@ namespace MesosMock.Console.Panes;
 /// <param name="id">The framework.</param>
 /// <param name="name">Its name, fitted to the screen.</param>
 /// <param name="view">The cluster.</param>
-internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView view)
+internal sealed class FrameworkLine(FrameworkId id, string name, ObservedView view)
 {
     private const string Gap = "  ";
     private const string TurnLimitsOff = "to turn the time limits off";
@@ -38,7 +38,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
     /// <summary>The lines of all frameworks, the oldest first. One that the master has forgotten
     /// stays while the cursor is on it.</summary>
     public static List<FrameworkLine> ListAll(
-        ClusterView view, BoardTarget cursor, bool hasCountdown)
+        ObservedView view, BoardTarget cursor, bool hasCountdown)
     {
         string[] names = [.. view.Health.Select(health => health.Name)];
         var lines = view.Health
@@ -62,7 +62,7 @@ internal sealed class FrameworkLine(FrameworkId id, string name, ClusterView vie
         return lines;
     }
 
-    public static JobsView? FindJobs(FrameworkId id, ClusterView view) =>
+    public static JobsView? FindJobs(FrameworkId id, ObservedView view) =>
         view.Health.FirstOrDefault(health => health.Id == id)?.Jobs;
 
     public bool Has(BoardTarget cursor) =>

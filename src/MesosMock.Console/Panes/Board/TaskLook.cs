@@ -55,7 +55,7 @@ internal sealed record TaskLook(Tone Tone, string Sign, string? State)
 
     /// <summary>Cuts a task's label so that it still differs from similar ones. The random end of
     /// an id goes before the name with which it begins.</summary>
-    public static string Fit(string label, TaskView task, int room, ClusterView view)
+    public static string Fit(string label, TaskView task, int room, ObservedView view)
     {
         var name = task.Info.Name;
         var beginsWithName = label.StartsWith(name, StringComparison.Ordinal);

@@ -23,7 +23,7 @@ internal sealed class Trends
 
     public Trend? Find(FrameworkId id) => _trends.Find(trend => trend.Id == id);
 
-    public void Watch(ClusterView view)
+    public void Watch(ObservedView view)
     {
         var speed = view.Clock.Speed;
         _seconds += Math.Max(0, (view.Now - (_seenAt ?? view.Now)).TotalSeconds / speed);
@@ -47,7 +47,7 @@ internal sealed class Trends
         }
     }
 
-    private void AddMarks(ClusterView view)
+    private void AddMarks(ObservedView view)
     {
         var stories = view.Stories
             .Where(story => story.Source != StorySource.Configuration)

@@ -112,11 +112,11 @@ internal static class GradeCluster
     /// <summary>The <c>[cluster]</c> tables of a scenario that runs on this mock.</summary>
     public static IEnumerable<string> LinesOf(MasterServerOptions server)
     {
-        var cluster = new Cluster(server.Cluster, Instant.Epoch);
+        var cluster = new ObservedCluster(server.Cluster, Instant.Epoch);
         if (server.Lint.IsEnabled)
         {
             // If the cluster had no linter, the written tables would switch linting off.
-            cluster.StartLinter(server.Lint);
+            cluster.Observers.StartLinter(server.Lint);
         }
 
         return ClusterTables.LinesOf(cluster.View);

@@ -8,7 +8,7 @@ internal sealed record StoryChoice(long Sequence, string Title)
     /// <summary>Chooses the newest story in which the framework failed, or else an open one if no
     /// time limit ends it, or else the story that was replayed.</summary>
     /// <returns>Null for none, and if only the whole run can explain a crash.</returns>
-    public static StoryChoice? FindToReplay(ClusterView view)
+    public static StoryChoice? FindToReplay(ObservedView view)
     {
         if (HasCrashedOutsideStories(view))
         {
@@ -57,7 +57,7 @@ internal sealed record StoryChoice(long Sequence, string Title)
 
     /// <summary>A story, and the others that may have a part in its outcome, the oldest first.
     /// </summary>
-    public static IReadOnlyList<ActionStory> WithOverlapping(ActionStory story, ClusterView view)
+    public static IReadOnlyList<ActionStory> WithOverlapping(ActionStory story, ObservedView view)
     {
         var start = FindStartOfLastingProblem(story) ?? long.MaxValue;
         return [.. view.Stories.Where(other => other == story || HasPart(other))];
@@ -74,7 +74,7 @@ internal sealed record StoryChoice(long Sequence, string Title)
     }
 
     /// <summary>Whether the framework's process has died while nothing was being judged.</summary>
-    public static bool HasCrashedOutsideStories(ClusterView view)
+    public static bool HasCrashedOutsideStories(ObservedView view)
     {
         if (view.Scheduler is not { State: SchedulerState.Exited, ExitCode: not 0 })
         {

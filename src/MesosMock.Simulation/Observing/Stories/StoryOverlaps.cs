@@ -7,7 +7,7 @@ internal static class StoryOverlaps
 
     /// <summary>Such as <c>"kill agent S1" and 2 more</c>.</summary>
     /// <returns>Null if the story overlaps with none.</returns>
-    public static string? Describe(ActionStory story, ClusterView view)
+    public static string? Describe(ActionStory story, ObservedView view)
     {
         var count = story.Overlaps.Count;
 

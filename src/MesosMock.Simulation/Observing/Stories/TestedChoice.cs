@@ -25,7 +25,7 @@ internal sealed record TestedChoice(string? Name, IReadOnlyList<string> Others)
 
     /// <param name="view">The cluster.</param>
     /// <param name="story">The number of the story to play; null for all.</param>
-    public static TestedChoice Of(ClusterView view, long? story)
+    public static TestedChoice Of(ObservedView view, long? story)
     {
         var stories = view.Stories.Where(one => story is null || one.Sequence == story).ToList();
         var isOfPlayed = story is { } number && view.Played?.HasMade(number) is true;
@@ -36,7 +36,7 @@ internal sealed record TestedChoice(string? Name, IReadOnlyList<string> Others)
     /// <param name="stories">The stories to play, the oldest first.</param>
     /// <param name="name">The framework that a scenario has tested in them; null for none.</param>
     public static TestedChoice Of(
-        ClusterView view, IReadOnlyList<ActionStory> stories, string? name = null)
+        ObservedView view, IReadOnlyList<ActionStory> stories, string? name = null)
     {
         var start = stories is [var first, ..] ? first.FailedAt : view.StartedAt;
         var frameworks = view.Frameworks.Concat(view.UnrecoveredFrameworks)
@@ -95,7 +95,7 @@ internal sealed record TestedChoice(string? Name, IReadOnlyList<string> Others)
 
     /// <summary>The framework whose command the mock has, or else the first one.</summary>
     private static string? FindName(
-        ClusterView view,
+        ObservedView view,
         IReadOnlyList<ActionStory> stories,
         ILookup<string, FrameworkView> frameworks,
         Instant start)
@@ -118,7 +118,7 @@ internal sealed record TestedChoice(string? Name, IReadOnlyList<string> Others)
     /// <summary>Whether one framework may be the next run of another, since some frameworks take a
     /// new name at each start. A process that has ended has no next run.</summary>
     private static bool IsRenamed(
-        ClusterView view, IEnumerable<FrameworkView> earlier, IEnumerable<FrameworkView> later)
+        ObservedView view, IEnumerable<FrameworkView> earlier, IEnumerable<FrameworkView> later)
     {
         var hasEnded = view.Scheduler is { State: SchedulerState.Exited } process
             && earlier.Any(framework => framework.Info.Name == process.Framework)

@@ -18,12 +18,12 @@ internal readonly record struct TimeWindow(double From, double To)
 
     public double Length => To - From;
 
-    public static double SecondsOf(Instant time, ClusterView view) =>
+    public static double SecondsOf(Instant time, ObservedView view) =>
         Math.Max(0, (time - view.StartedAt).TotalSeconds);
 
     /// <summary>The last two minutes, from shortly before their first story. The newest story is
     /// shown from its start for up to four minutes.</summary>
-    public static TimeWindow Recent(ClusterView view)
+    public static TimeWindow Recent(ObservedView view)
     {
         var now = SecondsOf(view.Now, view);
         var from = Math.Max(0, now - (RecentLength * SpeedOf(view)));
@@ -45,7 +45,7 @@ internal readonly record struct TimeWindow(double From, double To)
     }
 
     /// <summary>A story from its failure to its verdict, with a margin.</summary>
-    public static TimeWindow Of(ActionStory story, ClusterView view)
+    public static TimeWindow Of(ActionStory story, ObservedView view)
     {
         var start = SecondsOf(story.FailedAt, view);
         var end = Math.Max(start, SecondsOf(story.EndedAt ?? view.Now, view));
@@ -56,7 +56,7 @@ internal readonly record struct TimeWindow(double From, double To)
 
     /// <summary>The window for an earlier moment: that of the newest story that had begun and not
     /// ended then, unless that is too long for its details; else a fixed part of the run.</summary>
-    public static TimeWindow Around(Instant moment, ClusterView view)
+    public static TimeWindow Around(Instant moment, ObservedView view)
     {
         var story = view.Stories.LastOrDefault(
             story => story.HasFailure && story.FailedAt <= moment && !(story.EndedAt < moment));
@@ -98,8 +98,8 @@ internal readonly record struct TimeWindow(double From, double To)
         }
     }
 
-    private static double SpeedOf(ClusterView view) => Math.Max(1, view.Clock.Speed);
+    private static double SpeedOf(ObservedView view) => Math.Max(1, view.Clock.Speed);
 
-    private static TimeWindow Create(double from, double to, ClusterView view) =>
+    private static TimeWindow Create(double from, double to, ObservedView view) =>
         new(from, Math.Max(to, from + (LengthMin * SpeedOf(view))));
 }

@@ -8,9 +8,6 @@ namespace MesosMock.Simulation.Views;
 /// </summary>
 internal sealed record OfferReport
 {
-    // With more agents than this, the console's board shows no agent cards.
-    private const int CardsMax = 300;
-
     /// <summary>The offers that ended last, the oldest first.</summary>
     public IReadOnlyList<EndedOfferView> Ended { get; init; } = [];
 
@@ -22,21 +19,6 @@ internal sealed record OfferReport
     /// <summary>What the allocator knows of an agent or a framework; null unless the console has
     /// asked about one.</summary>
     public OfferDescription? Description { get; init; }
-
-    /// <param name="simulator">The cluster.</param>
-    /// <param name="described">The id of the agent or framework to describe; null for none.</param>
-    public static OfferReport Of(Simulator simulator, string? described)
-    {
-        var reasons = simulator.Observers.ExplainOffers();
-        var agents = reasons.Agents.Take(CardsMax + 1).ToArray();
-        return new()
-        {
-            Ended = simulator.Offers.History.TakeViews(),
-            Agents = agents.Length > CardsMax ? [] : [.. agents.Select(reasons.Abbreviate)],
-            Warnings = [.. new LaunchReasons(reasons, simulator.Observers).FindWarnings()],
-            Description = described is null ? null : reasons.Describe(described),
-        };
-    }
 }
 
 /// <summary>A reason for a missing offer or launch.</summary>

@@ -186,9 +186,9 @@ internal sealed class BindingHost(LiveChecks live, ConsoleChecks checks, Framewo
 
         return (Framework: null, Doubt: null);
 
-        static TimeSpan ReadLost(Cluster cluster) => cluster.Simulator.Observers.RealTime.Lost;
+        static TimeSpan ReadLost(ObservedCluster cluster) => cluster.Observers.RealTime.Lost;
 
-        static FrameworkView? FindFirst(Cluster cluster) =>
+        static FrameworkView? FindFirst(ObservedCluster cluster) =>
             cluster.Simulator.FrameworkTable.Known.FirstOrDefault(known => known.CanAnswer)?.View;
     }
 

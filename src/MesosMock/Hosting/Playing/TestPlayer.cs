@@ -119,7 +119,7 @@ internal sealed class TestPlayer(
     public bool HasStatePerMock() =>
         _cluster?.Supervisor.HasStatePerMock() ?? plan.Framework.NamesStatePerMock;
 
-    public string? Replay(ClusterView view, long? story)
+    public string? Replay(ObservedView view, long? story)
     {
         if (_cluster?.Checks.Runs is not [var first, ..] || FreshCluster?.IsCompleted == false)
         {

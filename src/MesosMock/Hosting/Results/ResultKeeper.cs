@@ -4,7 +4,7 @@ namespace MesosMock.Hosting;
 /// <param name="ReadAsync">Reads the results at little cost; null if there are none yet.</param>
 /// <param name="TakeViewAsync">Takes a snapshot with the timeline.</param>
 internal sealed record ResultSource(
-    Func<Task<ClusterResults?>> ReadAsync, Func<Task<ClusterView?>> TakeViewAsync);
+    Func<Task<ClusterResults?>> ReadAsync, Func<Task<ObservedView?>> TakeViewAsync);
 
 /// <summary>Collects the results of a run while it goes on, and keeps the page of <c>--html</c> up
 /// to date, so that a killed run leaves what it had found.</summary>
@@ -152,7 +152,7 @@ internal sealed class ResultKeeper(string? path, TimeProvider time)
         return true;
     }
 
-    private void UpdatePage(ClusterView view, bool isLast)
+    private void UpdatePage(ObservedView view, bool isLast)
     {
         try
         {

@@ -40,7 +40,7 @@ internal sealed class ResultsPage(RunResults results)
     /// <summary>Takes what the page needs of the newest cluster.</summary>
     /// <param name="view">The snapshot that the results were last updated from.</param>
     /// <param name="isLast">Whether the cluster is about to end.</param>
-    public void Update(ClusterView view, bool isLast)
+    public void Update(ObservedView view, bool isLast)
     {
         var timeline = view.Timeline ?? Timeline.Empty;
         _timelines[results.Clusters] = timeline.Crop(new TimeWindow(0, timeline.Seconds));
@@ -134,7 +134,7 @@ internal sealed class ResultsPage(RunResults results)
     }
 
     private static FailureEvidence Continue(
-        FailureEvidence kept, ActionStory? story, ClusterView view)
+        FailureEvidence kept, ActionStory? story, ObservedView view)
     {
         var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
         var timeline = (view.Timeline ?? Timeline.Empty).Crop(window);
@@ -158,7 +158,7 @@ internal sealed class ResultsPage(RunResults results)
         };
     }
 
-    private HtmlScenario Export(RunResult result, ClusterView view)
+    private HtmlScenario Export(RunResult result, ObservedView view)
     {
         var file = $"failure-{results.Clusters}-{result.Exported}.toml";
         var source = new ScenarioSource(file, view, Marked: new HashSet<long>())

@@ -19,11 +19,11 @@ internal sealed class WarmUp
     private const int JournalEntriesMax = 1000;
     private const int SecondsPerStep = 8;
 
-    private readonly Cluster _cluster;
+    private readonly ObservedCluster _cluster;
     private FrameworkId _framework;
     private bool _hasLaunched;
 
-    private WarmUp(Cluster cluster) => _cluster = cluster;
+    private WarmUp(ObservedCluster cluster) => _cluster = cluster;
 
     /// <summary>Runs on another thread. The native program has nothing to compile.</summary>
     public static Task RunAsync() =>
@@ -37,8 +37,8 @@ internal sealed class WarmUp
 
         using var journal = new JournalStore(JournalEntriesMax, path: null, TimeProvider.System);
         var options = new ClusterOptions().KeepingTasksRunning().StartingTasksQuickly();
-        var cluster = new Cluster(options, Instant.Epoch, journal);
-        cluster.StartLinter(new());
+        var cluster = new ObservedCluster(options, Instant.Epoch, journal);
+        cluster.Observers.StartLinter(new());
         new WarmUp(cluster).DropTask();
 
         var view = cluster.ViewForConsole();
