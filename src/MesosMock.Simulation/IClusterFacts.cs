@@ -113,6 +113,9 @@ internal interface IJournalFacts
     TaskNames TaskNames { get; }
 
     JournalEntry? Find(long sequence);
+
+    /// <summary>The entry that a command gets, even if no journal is kept.</summary>
+    JournalEntry Describe(Command command);
 }
 
 /// <summary>What <see cref="FaultRules"/> tells observers.</summary>

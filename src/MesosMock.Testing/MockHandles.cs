@@ -1,7 +1,6 @@
 using MesosMock.Demo;
 using MesosMock.Scenarios.Live;
 using MesosMock.Scenarios.Supervision;
-using MesosMock.Simulation.Views;
 using Microsoft.Extensions.Logging;
 using ActionLanguage = MesosMock.Simulation.Actions;
 

@@ -5,7 +5,7 @@ using MesosMock.Mutation;
 var places = new Argument<string[]>("places")
 {
     Description = "Take all conditions of Judge.cs, Judge.cs:40 or Judge.cs:40-60, not a sample. "
-        + "Any file below Observing will do",
+        + "Any file of Observing will do",
 };
 var seed = new Option<int>("--seed")
 {
@@ -36,8 +36,8 @@ return command.Parse(args).Invoke();
 
 int Run(ParseResult line)
 {
-    var folder = Path.Combine(SwitchedBuild.Sources, "Observing");
-    var all = Mutant.FindAll(Directory.GetFiles(folder, "*.cs", SearchOption.AllDirectories));
+    var folder = SwitchedBuild.Sources;
+    var all = Mutant.FindAll(SwitchedBuild.ListSourceFiles());
     var named = line.GetValue(places) ?? [];
     if (Array.Find(named, place => !all.Exists(Place.Parse(place).Has)) is { } empty)
     {

@@ -5,19 +5,19 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace MesosMock.Mutation;
 
-/// <summary>Builds a copy of the simulator in which each condition has a switch, so that one build
+/// <summary>Builds a copy of the observers in which each condition has a switch, so that one build
 /// serves all mutants. The sources of the checkout stay as they are.</summary>
 internal static class SwitchedBuild
 {
     private const string Output = "bin/Debug/net10.0";
-    private const string Library = "MesosMock.Simulation.dll";
+    private const string Library = "MesosMock.Observing.dll";
     private const string Switches =
         "static class Switches { public static Func<int, bool> IsOff = _ => false; }";
 
     // It lies in the checkout, since the build and the tests look for files in the folders above.
     private static readonly string Scratch = InCheckout("tests/MesosMock.Mutation/obj/switched");
 
-    public static string Sources { get; } = InCheckout("src/MesosMock.Simulation");
+    public static string Sources { get; } = InCheckout("src/MesosMock.Observing");
 
     /// <summary>Builds the tests and the copy, and loads both into this process.</summary>
     /// <param name="mutants">The conditions that get a switch.</param>
@@ -27,7 +27,7 @@ internal static class SwitchedBuild
     public static Assembly? Load(List<Mutant> mutants, Func<int, bool> isOff)
     {
         var tests = InCheckout("tests/MesosMock.Tests");
-        var copy = Path.Combine(Scratch, "simulation");
+        var copy = Path.Combine(Scratch, "observing");
         CopySources(copy, mutants.ToLookup(mutant => mutant.FilePath));
         if (!TryBuild(tests) || !TryBuild(copy, "--no-dependencies"))
         {
@@ -44,6 +44,12 @@ internal static class SwitchedBuild
         Assembly.LoadFrom(library).GetType("Switches")!.GetField("IsOff")!.SetValue(null, isOff);
         return Assembly.LoadFrom(Path.Combine(binaries, "MesosMock.Tests.dll"));
     }
+
+    public static string[] ListSourceFiles() =>
+    [
+        .. ListFiles(Sources).Where(name => Path.GetExtension(name) == ".cs")
+            .Select(name => Path.Combine(Sources, name)),
+    ];
 
     private static string InCheckout(string path) => Path.GetFullPath(path, Checkout.Root);
 
@@ -64,7 +70,7 @@ internal static class SwitchedBuild
                 : File.ReadAllText(path);
         }
 
-        const string Project = "MesosMock.Simulation.csproj";
+        const string Project = "MesosMock.Observing.csproj";
         texts[Project] = texts[Project].Replace("\"../", $"\"{Sources}/../");
         foreach (var (name, text) in texts)
         {

@@ -1,3 +1,5 @@
+using MesosMock.Observing;
+using MesosMock.Snapshots.Views;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Configuration.Keys;

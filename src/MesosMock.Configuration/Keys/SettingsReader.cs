@@ -1,5 +1,5 @@
-using MesosMock.Simulation.Expressions;
 using System.Net;
+using MesosMock.Simulation.Expressions;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Configuration.Keys;

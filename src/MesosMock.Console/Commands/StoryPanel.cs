@@ -1,5 +1,5 @@
 using System.Drawing;
-using MesosMock.Simulation.Judging;
+using MesosMock.Observing.Judging;
 
 namespace MesosMock.Console.Commands;
 

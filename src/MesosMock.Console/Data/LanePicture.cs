@@ -189,12 +189,12 @@ internal sealed class LanePicture(
     private ToneText DrawAxis(Instant? cursor)
     {
         var labels = window.FindTicks(view.StartedAt, _cells / TickWidth)
-            .Select(time => (Cell: CellOf(TimeWindow.SecondsOf(time, view)), Time: time))
+            .Select(time => (Cell: CellOf(TimeWindows.SecondsOf(time, view)), Time: time))
             .Select(tick => (tick.Cell, Sign: '└', Tone: Tone.Dim, tick.Time))
             .ToList();
         if (cursor is { } moment)
         {
-            var at = TimeWindow.SecondsOf(moment, view);
+            var at = TimeWindows.SecondsOf(moment, view);
             var cell = CellOf(at);
             labels.RemoveAll(label => Math.Abs(label.Cell - cell) <= TimeFormat.Length + 1);
             labels.Add((cell, at < window.From ? '◀' : '▲', Tone.Key, moment));

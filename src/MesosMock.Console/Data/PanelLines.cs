@@ -62,7 +62,7 @@ internal sealed partial record PanelLines(int Width, Func<string, int, IReadOnly
             view.Frameworks.Concat(view.UnrecoveredFrameworks).Concat(view.CompletedFrameworks);
         var problems = view.Stories.Reverse()
             .Select(story => story.Judgement?.Problem ?? story.Judgement?.Difference)
-            .OfType<Simulation.Judging.Problem>();
+            .OfType<Observing.Judging.Problem>();
         var tasks = frameworks.SelectMany(one => one.Tasks.Concat(one.CompletedTasks));
         return this with
         {

@@ -138,7 +138,7 @@ internal sealed class TimelinePane(ConsoleSources sources)
 
         var selected = Model.TrySelected(out var row) ? row : null;
         var story = FindOpened(selected, view);
-        var window = story is null ? ChooseWindow(selected, view) : TimeWindow.Of(story, view);
+        var window = story is null ? ChooseWindow(selected, view) : TimeWindows.Of(story, view);
 
         // If the list has lost a story's events, its cursor is on a later one.
         var cursor = selected?.Entry.Time > story?.EndedAt ? null : selected?.Entry.Time;
@@ -241,8 +241,8 @@ internal sealed class TimelinePane(ConsoleSources sources)
     /// cursor.</summary>
     private TimeWindow ChooseWindow(TimelineRow? selected, ObservedView view) =>
         selected is null || Model.IsAtEnd
-            ? TimeWindow.Recent(view)
-            : TimeWindow.Around(selected.Entry.Time, view);
+            ? TimeWindows.Recent(view)
+            : TimeWindows.Around(selected.Entry.Time, view);
 
     private IReadOnlyList<TimelineRow> ReadNew()
     {

@@ -1,6 +1,6 @@
-using Finding = MesosMock.Simulation.Lint.Finding;
-using LintCatalogue = MesosMock.Simulation.Lint.LintCatalogue;
-using TaskTwoCopies = MesosMock.Simulation.Lint.TaskTwoCopies;
+using Finding = MesosMock.Observing.Lint.Finding;
+using LintCatalogue = MesosMock.Observing.Lint.LintCatalogue;
+using TaskTwoCopies = MesosMock.Observing.Lint.TaskTwoCopies;
 
 namespace MesosMock.Scenarios.Export;
 

@@ -1,4 +1,3 @@
-using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
 
 namespace MesosMock.Scenarios.Files;

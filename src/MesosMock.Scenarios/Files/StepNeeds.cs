@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using LintCatalogue = MesosMock.Simulation.Lint.LintCatalogue;
+using LintCatalogue = MesosMock.Observing.Lint.LintCatalogue;
 
 namespace MesosMock.Scenarios.Files;
 

@@ -1,5 +1,4 @@
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
 using EventType = MesosMock.Protocol.V1.Scheduler.EventType;
 

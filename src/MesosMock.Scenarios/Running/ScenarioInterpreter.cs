@@ -1,5 +1,3 @@
-using MesosMock.Simulation;
-
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>

@@ -1,7 +1,7 @@
 using System.Globalization;
 using MesosMock.Protocol.V1;
 using MesosMock.Simulation.Journal;
-using Finding = MesosMock.Simulation.Lint.Finding;
+using Finding = MesosMock.Observing.Lint.Finding;
 
 namespace MesosMock.Scenarios.Running;
 

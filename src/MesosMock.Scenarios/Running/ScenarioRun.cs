@@ -1,4 +1,3 @@
-using MesosMock.Simulation;
 using MesosMock.Simulation.Journal;
 
 namespace MesosMock.Scenarios.Running;

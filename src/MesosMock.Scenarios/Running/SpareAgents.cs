@@ -1,6 +1,5 @@
 using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation;
 using MesosMock.Simulation.Master;
 using MesosMock.Simulation.Resources;
 

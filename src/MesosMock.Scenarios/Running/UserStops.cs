@@ -1,5 +1,3 @@
-using MesosMock.Simulation;
-
 namespace MesosMock.Scenarios.Running;
 
 /// <summary>Measures how long the user has paused the cluster. A pause by the scenario itself does

@@ -1,5 +1,3 @@
-using MesosMock.Simulation;
-
 namespace MesosMock.Scenarios.Supervision;
 
 /// <summary>Ends a mock, and carries what the user has set to the fresh one on the same ports. Both

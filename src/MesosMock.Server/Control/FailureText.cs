@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using MesosMock.Observing.Stories;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Stories;
 
 namespace MesosMock.Server.Control;
 

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using MesosMock.Simulation.Stories;
+using MesosMock.Observing.Stories;
 
 namespace MesosMock.Server.Control;
 

@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text.Json;
+using MesosMock.Observing.Stories;
+using MesosMock.Observing.Timelines;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Stories;
-using MesosMock.Simulation.Timelines;
 
 namespace MesosMock.Server.Control;
 
@@ -302,7 +302,7 @@ internal sealed class OverviewWriter(
         json.WriteString("timeline_title"u8, story?.Title);
         if (timeline is not null)
         {
-            var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
+            var window = story is null ? TimeWindows.Recent(view) : TimeWindows.Of(story, view);
             var shown = story?.ChoosePicture(timeline, window) ?? timeline;
             new TimelineWriter(view, json, window).Write(shown);
         }

@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
-using MesosMock.Simulation.Stories;
+using MesosMock.Observing.Stories;
 using Microsoft.AspNetCore.Http;
 
 namespace MesosMock.Server.Control;

@@ -1,5 +1,5 @@
 using System.Text.Json;
-using MesosMock.Simulation.Timelines;
+using MesosMock.Observing.Timelines;
 
 namespace MesosMock.Server.Control;
 
@@ -16,7 +16,7 @@ internal sealed class TimelineWriter(ObservedView view, Utf8JsonWriter json, Tim
         json.WriteStartObject("timeline"u8);
         json.WriteObjects("ticks", window.FindTicks(view.StartedAt, TicksMax), time =>
         {
-            WriteShare("at", TimeWindow.SecondsOf(time, view));
+            WriteShare("at", TimeWindows.SecondsOf(time, view));
             json.WriteString("time"u8, JournalJson.TimeOf(time));
         });
         json.WriteObjects("marks", timeline.Marks.Where(mark => window.Contains(mark.At)), mark =>

@@ -1,4 +1,4 @@
-using MesosMock.Simulation.Stories;
+using MesosMock.Observing.Stories;
 
 namespace MesosMock.Server.Loop;
 

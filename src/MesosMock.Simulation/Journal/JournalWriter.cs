@@ -30,6 +30,8 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal) : IJ
     /// <inheritdoc cref="IJournal.Find"/>
     public JournalEntry? Find(long sequence) => journal?.Find(sequence);
 
+    public JournalEntry Describe(Command command) => CommandEntries.Of(command, simulator);
+
     /// <summary>A timer fires; it is journalled as soon as it has an effect.</summary>
     public void BeginTimer(Timer timer)
     {

@@ -1,5 +1,4 @@
 using MesosMock.Server.Control;
-using MesosMock.Simulation;
 using Microsoft.Extensions.Logging;
 
 namespace MesosMock.Hosting;

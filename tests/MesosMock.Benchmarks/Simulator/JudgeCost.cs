@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using MesosMock.Simulation.Waits;
+using MesosMock.Observing.Waits;
 
 namespace MesosMock.Benchmarks.Simulator;
 

@@ -1,6 +1,6 @@
+using MesosMock.Observing.Lint;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Lint;
 using WireOffer = MesosMock.Protocol.V1.Offer;
 
 namespace MesosMock.Benchmarks.Simulator;

@@ -1,6 +1,6 @@
 using System.Net;
 using MesosMock.Client.Control;
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 using MesosMock.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,6 +1,6 @@
 using System.Net;
 using MesosMock.Console.Data;
-using MesosMock.Simulation.Judging;
+using MesosMock.Observing.Judging;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 using System.Text;
 using MesosMock.Client.Control;
 using MesosMock.Console.Data;
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 using MesosMock.Testing;
 
 namespace MesosMock.EndToEndTests.Control;

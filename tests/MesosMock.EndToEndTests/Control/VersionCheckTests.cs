@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Net;
 using MesosMock.Client.Control;
 using MesosMock.Server.Control;
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 using MesosMock.Testing;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,5 +1,5 @@
+using MesosMock.Observing.Judging;
 using MesosMock.Scenarios.Supervision;
-using MesosMock.Simulation.Judging;
 using MesosMock.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 

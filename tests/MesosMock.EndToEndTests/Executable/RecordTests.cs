@@ -1,5 +1,5 @@
 using System.Text.Json;
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 
 namespace MesosMock.EndToEndTests.Executable;
 

@@ -1,6 +1,6 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 
 namespace MesosMock.EndToEndTests.Executable;
 

@@ -1,7 +1,7 @@
+using MesosMock.Observing.Judging;
 using MesosMock.Scenarios.Files;
 using MesosMock.Scenarios.Grading;
 using MesosMock.Scenarios.Running;
-using MesosMock.Simulation.Judging;
 using MesosMock.Testing;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -3,7 +3,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using System.Text.Json.Nodes;
 using MesosMock.EndToEndTests.RealTasks;
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 using Microsoft.Extensions.Logging;
 using ExecutorCall = MesosMock.Protocol.V1.Executor.Call;
 using OperatorCall = MesosMock.Protocol.V1.Master.Call;

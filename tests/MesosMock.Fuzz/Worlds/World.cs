@@ -1,5 +1,5 @@
+using MesosMock.Observing.Lint;
 using MesosMock.Simulation.Journal;
-using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Fuzz.Worlds;
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.IO.Compression;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 
 namespace MesosMock.SystemTests.Packages;
 

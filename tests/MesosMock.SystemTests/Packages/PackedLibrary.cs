@@ -1,4 +1,4 @@
-using MesosMock.Simulation.Transfer;
+using MesosMock.Snapshots.Transfer;
 
 namespace MesosMock.SystemTests.Packages;
 

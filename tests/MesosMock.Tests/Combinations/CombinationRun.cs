@@ -21,7 +21,7 @@ internal sealed record Answer(Verdict Verdict, string Text, double From, double 
     public double LastFrom { get; init; } = From;
 
     /// <summary>Null if it asks nothing.</summary>
-    public MesosMock.Simulation.Judging.Question? Question { get; init; }
+    public MesosMock.Observing.Judging.Question? Question { get; init; }
 
     /// <summary>Whether it says that nothing was tested, or that the cluster is to blame.</summary>
     public bool HasDoubt { get; init; }

@@ -1,4 +1,4 @@
-using MesosMock.Simulation.Lint;
+using MesosMock.Observing.Lint;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 

@@ -150,7 +150,7 @@ public sealed class LanePictureTests
         var console = new PlayedConsole(120, 35, traits: traits);
         console.Run.Cluster.Observers.Scheduler.Update(SchedulerConsoleTests.Running);
         var story = console.Run.Act("tasks force task(work-0) DROPPED", 150);
-        var window = TimeWindow.Of(story, console.Run.Cluster.View);
+        var window = TimeWindows.Of(story, console.Run.Cluster.View);
         console.Run.Act("ratio set task_failed=1 --every 1s", 0);
         while (console.Run.Cluster.ViewForConsole().Timeline!.IncompleteUntil is null)
         {

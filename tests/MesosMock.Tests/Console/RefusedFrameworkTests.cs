@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
+using MesosMock.Observing.Lint;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Lint;
 using WireOffer = MesosMock.Protocol.V1.Offer;
 

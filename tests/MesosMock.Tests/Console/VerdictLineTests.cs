@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using MesosMock.Simulation.Lint;
+using MesosMock.Observing.Lint;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 

@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 
@@ -6,12 +5,9 @@ namespace MesosMock.Tests.Conventions;
 
 /// <summary>Code in a source folder does not use the types of a folder that depends on
 /// it.</summary>
-public sealed partial class FolderEdgeTests
+public sealed class FolderEdgeTests
 {
     private const string Root = "";
-
-    private static readonly string[] ObserverFolders =
-        ["Lint", "Stories", "Judging", "Waits", "Timelines"];
 
     [Theory]
     [Trait(Tier.Name, Tier.Verdicts)]
@@ -23,9 +19,10 @@ public sealed partial class FolderEdgeTests
     [InlineData("Simulation", "Resources", "Master")]
     [InlineData("Simulation", "Configuration", "Master")]
     [InlineData("Simulation", "Selectors", "Actions")]
-    [InlineData("Simulation", "Judging", "Stories")]
-    [InlineData("Simulation", "Judging", "Waits")]
-    [InlineData("Simulation", "Stories", "Waits")]
+    [InlineData("Observing", "Judging", "Stories")]
+    [InlineData("Observing", "Judging", "Waits")]
+    [InlineData("Observing", "Stories", "Waits")]
+    [InlineData("Snapshots", "Views", "Transfer")]
     public void Code_in_a_lower_layer_folder_uses_no_type_of_a_higher_layer_folder(
         string project, string lower, string higher)
     {
@@ -42,44 +39,6 @@ public sealed partial class FolderEdgeTests
         var others = folders.Where(folder => folder.Key != Root).SelectMany(files => files);
 
         Assert.Empty(Uses([.. others], [.. folders[Root]]));
-    }
-
-    [Theory]
-    [InlineData("Master")]
-    [InlineData("Agents")]
-    [InlineData("Emulation")]
-    [InlineData("Faults")]
-    [InlineData("Actions")]
-    [InlineData("Selectors")]
-    [InlineData("Resources")]
-    [InlineData("Journal")]
-    public void Simulation_code_uses_observers_only_to_notify_them(string folder)
-    {
-        var folders = FoldersOf("Simulation");
-        var observers = ObserverFolders.SelectMany(name => folders[name]);
-        var lines = folders[folder].SelectMany(file => file.Code);
-
-        Assert.Empty(Uses([.. folders[folder]], [.. observers]));
-        Assert.DoesNotContain(lines, line => ObserversButNoNotification().IsMatch(line.Text));
-    }
-
-    [Theory]
-    [InlineData("Simulator.cs", "Observers = new(this);", "public Observers Observers { get; }")]
-    [InlineData(
-        "Cluster.cs",
-        "_simulator.Observers.Linter = new Linter(_simulator, options);",
-        "return _simulator.Observers.Linter;")]
-    public void The_simulator_and_the_cluster_only_set_up_and_notify_the_observers(
-        string name, params string[] setup)
-    {
-        var path = $"src/MesosMock.Simulation/{name}";
-        var source = SourceTree.Files.Single(file => file.Path == path);
-
-        var otherUses = source.Code
-            .Select(line => line.Text.Trim())
-            .Where(text => ObserversButNoNotification().IsMatch(text));
-
-        Assert.Equal(setup, otherUses);
     }
 
     [Theory]
@@ -100,7 +59,6 @@ public sealed partial class FolderEdgeTests
         .Where(file => file.Path.Split('/')[1] == $"MesosMock.{project}")
         .ToLookup(file => file.Path.Split('/') switch
         {
-            [_, _, "Observing", var observer, _, ..] => observer,
             [_, _, var folder, _, ..] => folder,
             _ => Root,
         });
@@ -142,7 +100,4 @@ public sealed partial class FolderEdgeTests
 
     private static bool Declares(SourceFile file, string name) => file.Syntax.DescendantTokens()
         .Any(token => token.Text == name && token.Parent is not SimpleNameSyntax);
-
-    [GeneratedRegex(@"\bObservers\b(?!\.On[A-Z])")]
-    private static partial Regex ObserversButNoNotification();
 }

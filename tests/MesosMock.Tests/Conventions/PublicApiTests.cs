@@ -11,7 +11,8 @@ public sealed class PublicApiTests
     private static readonly string[] WithoutPublicTypes =
     [
         "mesosmock", "MesosMock.Configuration", "MesosMock.Console", "MesosMock.Demo",
-        "MesosMock.Protocol", "MesosMock.Scenarios", "MesosMock.Server",
+        "MesosMock.Observing", "MesosMock.Protocol", "MesosMock.Scenarios", "MesosMock.Server",
+        "MesosMock.Snapshots",
     ];
 
     [Theory]

@@ -14,9 +14,8 @@ internal sealed partial record SourceFile(string Path, IReadOnlyList<string> Lin
     public string Name => System.IO.Path.GetFileNameWithoutExtension(Path);
 
     /// <summary>The namespace that the source file should have: its project and its first
-    /// folder. The folder Observing only groups others.</summary>
-    public string ExpectedNamespace =>
-        string.Join('.', Folders.Where(folder => folder != "Observing").Take(2));
+    /// folder.</summary>
+    public string ExpectedNamespace => string.Join('.', Folders.Take(2));
 
     /// <summary>The namespace made of the source file's project and all folders below it.</summary>
     public string NamespaceOfPath => string.Join('.', Folders);

@@ -113,7 +113,8 @@ public sealed partial class TidyTests
 
     [Fact]
     public void The_simulation_uses_no_system_clock_and_no_unseeded_randomness() => Refuse(
-        file => file.Path.StartsWith("src/MesosMock.Simulation/", StringComparison.Ordinal)
+        file => file.Path.Split('/')[1]
+            is "MesosMock.Simulation" or "MesosMock.Observing" or "MesosMock.Snapshots"
             ? Matching(file.Code, file, AmbientSource())
             : []);
 

@@ -1,7 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using MesosMock.Observing.Lint;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Lint;
 using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Grading;

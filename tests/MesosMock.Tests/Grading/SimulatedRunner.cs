@@ -1,5 +1,5 @@
+using MesosMock.Observing.Lint;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Grading;
 

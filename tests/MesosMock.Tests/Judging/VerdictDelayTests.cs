@@ -27,8 +27,8 @@ public sealed class VerdictDelayTests
     {
         var options = JobAccountTests.OptionsOf("20s", "kind = 'queue'");
         var run = new HandRun(new(Purpose: Purpose.Queue), options, seconds: 10);
-        var simulator = run.Cluster.Simulator;
-        var judge = new Judge(simulator.FrameworkTable.Known.Single(), new(), run.Cluster.Observers, new());
+        var framework = run.Cluster.Simulator.FrameworkTable.Known.Single();
+        var judge = new Judge(framework, new(), run.Cluster.Observers, new());
         judge.AssumeBaseline(learnsWork: true);
         judge.OnAction();
 

@@ -1,6 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
-using MesosMock.Simulation.Lint;
+using MesosMock.Observing.Lint;
 using MesosMock.Tests.Transcripts;
 
 namespace MesosMock.Tests.Lint;
@@ -14,6 +14,10 @@ namespace MesosMock.Tests.Lint;
 public partial class LintRuleTests
 {
     public static TheoryData<string> Rules => [.. LintCatalogue.All.Select(rule => rule.Id)];
+
+    [Fact]
+    public void A_wait_may_name_each_rule_and_no_other() =>
+        Assert.Equal(LintCatalogue.All.Select(rule => rule.Id), LintRuleIds.All);
 
     [Theory]
     [MemberData(nameof(Rules))]

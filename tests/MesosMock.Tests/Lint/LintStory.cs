@@ -1,9 +1,9 @@
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
-using MesosMock.Simulation.Lint;
+using MesosMock.Observing.Lint;
 using MesosMock.Tests.Transcripts;
-using Finding = MesosMock.Simulation.Lint.Finding;
+using Finding = MesosMock.Observing.Lint.Finding;
 
 namespace MesosMock.Tests.Lint;
 

@@ -1,4 +1,4 @@
-using MesosMock.Simulation.Lint;
+using MesosMock.Observing.Lint;
 
 namespace MesosMock.Tests.Lint;
 

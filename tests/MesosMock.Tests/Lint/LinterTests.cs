@@ -1,6 +1,6 @@
+using MesosMock.Observing.Lint;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
-using MesosMock.Simulation.Lint;
 
 namespace MesosMock.Tests.Lint;
 

@@ -1,6 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
-using MesosMock.Simulation.Lint;
+using MesosMock.Observing.Lint;
 using MesosMock.Tests.Grading;
 
 namespace MesosMock.Tests.Released;

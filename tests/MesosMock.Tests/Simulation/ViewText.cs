@@ -32,6 +32,7 @@ internal static class ViewText
                 }
 
                 break;
+            case ClusterView:
             case not null when value.GetType().Namespace == typeof(ClusterView).Namespace:
                 text.Append('\n');
                 foreach (var property in value.GetType().GetProperties(

@@ -53,7 +53,7 @@ public sealed class LostLaunchTests
         run.Act("ratio set task_failed=1", 12);
         var view = run.Cluster.ViewForConsole();
 
-        var rows = new PictureRows(view.Timeline!, TimeWindow.Recent(view)).Arrange(16);
+        var rows = new PictureRows(view.Timeline!, TimeWindows.Recent(view)).Arrange(16);
 
         Assert.Equal(("launches", $"{view.Faults[0].Fired} lost"), (rows[^1].Label, rows[^1].Note));
         Assert.Contains(view.Timeline!.Marks, mark => mark.Text == "tasks get FAILED");

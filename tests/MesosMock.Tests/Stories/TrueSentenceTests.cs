@@ -164,7 +164,7 @@ public sealed class TrueSentenceTests
         run.Act("tasks force task(work-2) FAILED", 15);
         var view = run.Cluster.ViewForConsole();
 
-        var rows = new PictureRows(view.Timeline!, TimeWindow.Recent(view)).Arrange(3);
+        var rows = new PictureRows(view.Timeline!, TimeWindows.Recent(view)).Arrange(3);
 
         Assert.Equal("work-1", rows[1].Label);
     }

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text;
 using System.Text.RegularExpressions;
-using MesosMock.Simulation.Lint;
+using MesosMock.Observing.Lint;
 using MesosMock.Tests.Grading;
 using MesosMock.Tests.Stories;
 

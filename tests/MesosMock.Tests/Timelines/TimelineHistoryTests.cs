@@ -84,7 +84,7 @@ public sealed class TimelineHistoryTests
     {
         var view = new HandRun().Cluster.ViewForConsole();
 
-        var window = TimeWindow.Around(view.Now + TimeSpan.FromMinutes(10), view);
+        var window = TimeWindows.Around(view.Now + TimeSpan.FromMinutes(10), view);
 
         Assert.NotEmpty(new PictureRows(view.Timeline!, window).Arrange(countMax: 5)[0].Bars);
     }

@@ -65,7 +65,7 @@ internal sealed class Difference
     /// <summary>Whether a type must be compared property by property, since its own equality is too
     /// shallow; wire messages already compare deeply.</summary>
     private static bool IsOwn(Type type) =>
-        type.Namespace?.StartsWith("MesosMock.Simulation", StringComparison.Ordinal) == true
+        type.Namespace?.Split('.') is ["MesosMock", "Simulation" or "Observing" or "Snapshots", ..]
             || type.Name.StartsWith("KeyValuePair", StringComparison.Ordinal)
             ? !type.IsEnum
             : false;

@@ -68,7 +68,7 @@ public sealed class SnapshotTests
                     new() { Type = MesosMock.Protocol.V1.Master.CallType.GetAgents })),
                 RecordOf(new TrafficMessage.ToOperator(
                     new() { Type = MesosMock.Protocol.V1.Master.EventType.Heartbeat })),
-                RecordOf(new TrafficMessage.Snapshot(cluster.Cluster.View)),
+                RecordOf(new TrafficMessage.Snapshot(new ClusterView(cluster.Simulator))),
                 RecordOf(null),
             ],
         };

@@ -1,4 +1,4 @@
-using StoryQuestion = MesosMock.Simulation.Judging.Question;
+using StoryQuestion = MesosMock.Observing.Judging.Question;
 
 namespace MesosMock.Console.Commands;
 

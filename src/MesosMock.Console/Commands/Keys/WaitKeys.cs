@@ -1,4 +1,4 @@
-using MesosMock.Simulation.Judging;
+using MesosMock.Observing.Judging;
 
 namespace MesosMock.Console.Commands;
 

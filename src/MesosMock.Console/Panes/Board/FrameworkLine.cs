@@ -1,6 +1,6 @@
 using System.Drawing;
+using MesosMock.Observing.Judging;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Panes;
 

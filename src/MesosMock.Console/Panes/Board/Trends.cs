@@ -1,5 +1,5 @@
+using MesosMock.Observing.Judging;
 using MesosMock.Protocol.V1;
-using MesosMock.Simulation.Judging;
 
 namespace MesosMock.Console.Panes;
 

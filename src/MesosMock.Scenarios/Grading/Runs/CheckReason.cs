@@ -1,4 +1,4 @@
-using Finding = MesosMock.Simulation.Lint.Finding;
+using Finding = MesosMock.Observing.Lint.Finding;
 
 namespace MesosMock.Scenarios.Grading;
 

@@ -1,5 +1,5 @@
 using MesosMock.Protocol.V1;
-using Finding = MesosMock.Simulation.Lint.Finding;
+using Finding = MesosMock.Observing.Lint.Finding;
 
 namespace MesosMock.Scenarios.Grading;
 

@@ -1,5 +1,3 @@
-using MesosMock.Simulation;
-
 namespace MesosMock.Scenarios.Grading;
 
 /// <summary>The default cluster for <c>grade</c>: realistic, quick, and with no faults except those

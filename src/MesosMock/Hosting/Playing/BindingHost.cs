@@ -1,6 +1,5 @@
 using MesosMock.Protocol.V1;
 using MesosMock.Server.Control;
-using MesosMock.Simulation;
 
 namespace MesosMock.Hosting;
 

@@ -1,4 +1,4 @@
-using MesosMock.Simulation.Timelines;
+using MesosMock.Observing.Timelines;
 
 namespace MesosMock.Hosting;
 
@@ -136,7 +136,7 @@ internal sealed class ResultsPage(RunResults results)
     private static FailureEvidence Continue(
         FailureEvidence kept, ActionStory? story, ObservedView view)
     {
-        var window = story is null ? TimeWindow.Recent(view) : TimeWindow.Of(story, view);
+        var window = story is null ? TimeWindows.Recent(view) : TimeWindows.Of(story, view);
         var timeline = (view.Timeline ?? Timeline.Empty).Crop(window);
         if (story?.Judgement is { Problem: { } problem, Doubt: var doubt }
             && Recovery.IsOwed(problem, doubt))
@@ -145,7 +145,7 @@ internal sealed class ResultsPage(RunResults results)
         }
 
         var lines = kept.Output.UnionBy(view.Scheduler?.Output ?? [], line => line.Number)
-            .Where(line => window.Contains(TimeWindow.SecondsOf(line.At.Time, view)))
+            .Where(line => window.Contains(TimeWindows.SecondsOf(line.At.Time, view)))
             .OrderBy(line => line.Number)
             .ToList();
         var ends = lines.Take(OutputLinesPerEnd).Union(lines.TakeLast(OutputLinesPerEnd));
