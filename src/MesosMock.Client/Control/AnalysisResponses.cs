@@ -140,7 +140,8 @@ public sealed record MockStoryStep
     /// <summary>When the event happened, in simulated seconds since the action.</summary>
     public double After { get; init; }
 
-    /// <summary>The kind of story step: cluster, told, did, recovered or finding.</summary>
+    /// <summary>The kind of story step: cluster, told, did, recovered, finding, output or evidence.
+    /// </summary>
     public string Kind { get; init; } = "";
 
     /// <summary>The text of this story step, which says what happened.</summary>

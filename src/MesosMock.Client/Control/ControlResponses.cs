@@ -60,7 +60,7 @@ public sealed record ActionDescription
     /// <summary>The parameters of the action.</summary>
     public IReadOnlyList<ActionParameterDescription> Parameters { get; init; } = [];
 
-    /// <summary>How much damage the action can do: none, reversible, many or final.</summary>
+    /// <summary>How much damage the action can do: none, reversible, lasting or final.</summary>
     public string Danger { get; init; } = "";
 
     /// <summary>How the action can be undone: <c>exact</c>, <c>healing</c> or
