@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 
 namespace MesosMock.Tests;
 
-/// <summary>Normalizes OpenAPI documents, so that they can be compared by meaning.</summary>
+/// <summary>Reads and normalizes OpenAPI documents, to compare them by meaning.</summary>
 internal static class OpenApiText
 {
     /// <summary>
@@ -21,6 +21,23 @@ internal static class OpenApiText
         server["url"] = new Uri(new("http://mock"), $"{server["url"]}").AbsolutePath;
         return JsonSerializer.SerializeToElement(expanded);
     }
+
+    /// <summary>The named schemas of the control API, as the checkout has them.</summary>
+    public static JsonNode ReadSchemas()
+    {
+        var path = Path.Combine(Checkout.Root, "src/MesosMock.Server/Control/openapi.json");
+        return JsonNode.Parse(File.ReadAllText(path))!["components"]!["schemas"]!; // it has them
+    }
+
+    /// <returns>The name of the schema that this one refers to; null if it is no reference.
+    /// </returns>
+    public static string? FindReference(JsonNode schema) =>
+        ((string?)schema["$ref"])?.Split('/')[^1];
+
+    /// <summary>The values of a schema's <c>type</c>, which is one word or a list.</summary>
+    public static string[] TypesOf(JsonNode schema) => schema["type"] is JsonArray types
+        ? [.. types.GetValues<string>()]
+        : [$"{schema["type"]}"];
 
     private static JsonNode? Expand(JsonNode? node, JsonNode root) => node switch
     {

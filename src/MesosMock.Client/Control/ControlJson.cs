@@ -22,10 +22,13 @@ internal sealed partial class ControlJson : JsonSerializerContext
 
     public static T Read<T>(string text)
     {
-        var typeInfo = (JsonTypeInfo<T>)ReadOptions.Value.GetTypeInfo(typeof(T));
+        var typeInfo = (JsonTypeInfo<T>)Describe(typeof(T));
         return JsonSerializer.Deserialize(text, typeInfo)
             ?? throw new JsonException("the control API returned null");
     }
+
+    /// <summary>The JSON names and types by which a record is read.</summary>
+    public static JsonTypeInfo Describe(Type type) => ReadOptions.Value.GetTypeInfo(type);
 
     private static JsonSerializerOptions CreateReadOptions() => new()
     {
