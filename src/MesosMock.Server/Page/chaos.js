@@ -69,7 +69,7 @@ const GROUPS = [
 /** @type {((overview: Overview) => void)[]} */
 const groupUpdates = [];
 
-/** @type {ActionInfo[]} */
+/** @type {Api.ActionInfo[]} */
 let catalogue = [];
 
 let isActing = false;

@@ -351,7 +351,7 @@ function showJobs({ jobs, health }) {
     showList(byId("jobs"), listed, (job) => job.place, jobRow);
 }
 
-/** @returns {Row<Job>} */
+/** @returns {Row<Api.Job>} */
 function jobRow() {
     const title = element("b");
     const list = element("ol", "steps");
@@ -365,7 +365,7 @@ function jobRow() {
     ];
 }
 
-/** @returns {Row<Launch>} */
+/** @returns {Row<Api.JobLaunch>} */
 function launchRow() {
     const row = element("li", "hint");
     return [row, (launch) => setText(row, `${timeOf(launch.launched_at)} ${launch.text}`)];

@@ -1,43 +1,21 @@
-// The types of the page's scripts. The bodies have only those members that the page reads.
+// The types of the page's scripts. `Api` has those of openapi.json. That document leaves some
+// members optional which the mock always sends, so the page uses `Required` for them.
 
 /** The body of a successful answer, for each endpoint of the control API. */
 interface Bodies {
     "GET state": { overview: Overview };
-    "GET actions": { actions: ActionInfo[] };
-    "POST actions": Done;
-    "POST check": Checked;
+    "GET actions": Api.ActionList;
+    "POST actions": Api.ActionResult;
+    "POST check": Required<Api.CheckResult>;
 }
 
 type Answer<Body> =
     | { status: number; body: Body; error?: undefined; isLost?: undefined }
     | { status: number; body?: undefined; error: string; isLost?: boolean };
 
-// ActionHandlers.cs writes these.
+type Done = Pick<Api.ActionResult, "effect" | "fault">;
 
-interface ActionInfo {
-    name: string;
-    title: string;
-    targets: string | null;
-    parameters: { name: string; type: string }[];
-    danger: string;
-    help: string;
-}
-
-interface Done {
-    effect: string;
-    fault?: number;
-}
-
-/** Each list has an entry for each line. */
-interface Checked {
-    reasons: (string | null)[];
-    statuses: (number | null)[];
-    forecasts: (string | null)[];
-    shown_titles: (string | null)[];
-    shown_warnings: (string | null)[];
-}
-
-// OverviewWriter.cs writes these.
+// OverviewWriter.cs writes these. The test typing.mjs compares them with a real answer.
 
 interface Overview {
     run: string;
@@ -45,11 +23,11 @@ interface Overview {
     read_only: boolean;
     has_leader: boolean;
     write_failures: { text: string }[];
-    clock: { now: string; speed: number; paused: boolean };
-    waits: Wait[];
+    clock: Api.Clock;
+    waits: Api.FrameworkWait[];
     no_offers: Wait[];
     counts: Counts;
-    jobs: { text: string; lost: number | null; twice: number | null; listed: Job[] } | null;
+    jobs: Api.Jobs | null;
     health: Health[];
     agents: Listing<Agent>;
     tasks: Listing<ListedTask>;
@@ -93,27 +71,7 @@ interface Counts {
     ends: Record<string, number>;
 }
 
-interface Job {
-    text: string;
-    launches: Launch[];
-}
-
-interface Launch {
-    launched_at: string;
-    text: string;
-}
-
-interface Health {
-    framework_id: string;
-    name: string;
-    state: string;
-    text: string;
-    jobs: string | null;
-    silence: string | null;
-    pace: string | null;
-    jobs_stopped: boolean;
-    unclear: boolean;
-}
+type Health = Required<Api.FrameworkHealth>;
 
 interface Agent {
     id: string;
@@ -177,31 +135,13 @@ interface Finding {
     count: number;
 }
 
-interface Story {
-    seq: number;
-    title: string;
+interface Story extends Required<Api.Story> {
     steps: Step[];
-    end: string;
-    summary: string;
-    verdict: string;
-    shown_verdict: string;
     verdict_word: string;
-    countdown: string | null;
     overlaps_text: string | null;
-    no_effect: string | null;
-    suggested_action: string | null;
-    question: string | null;
-    if_yes: string | null;
-    if_no: string | null;
 }
 
-interface Step {
-    kind: string;
-    text: string;
-    caused: boolean;
-    detail: boolean;
-    offset: string;
-}
+type Step = Required<Api.StoryStep>;
 
 interface JournalEvent {
     seq: number;
