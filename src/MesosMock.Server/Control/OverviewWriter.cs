@@ -179,7 +179,6 @@ internal sealed class OverviewWriter(
         json.WriteNumber("connected"u8, view.Frameworks.Count(framework => framework.IsConnected));
         json.WriteNumber("offers"u8, view.Frameworks.Sum(framework => framework.Offers.Count));
         json.WriteNumber("living"u8, view.Frameworks.Sum(framework => framework.LivingTasks));
-        json.WriteNumber("running"u8, view.Frameworks.Sum(framework => framework.RunningTasks));
         json.WriteNumber("unreachable"u8, view.Frameworks.Sum(CountUnreachable));
         json.WriteNumber("unknown"u8, view.UnknownTaskCount);
         var (confirmed, unconfirmed) = UnconfirmedTasks.Count(view);
