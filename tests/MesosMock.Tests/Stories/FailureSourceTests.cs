@@ -326,7 +326,8 @@ public sealed class FailureSourceTests
     }
 
     private static string OfTasks(string state) =>
-        $"[emulation.task_state]\nratio_task_{state} = 1\n\n{Ends}";
+        $"[emulation.task_state]\nratio_task_{state} = 1\n"
+        + $"every_task_{state} = 'never'\n\n{Ends}";
 
     private static ClusterOptions Load(string file)
     {

@@ -179,7 +179,7 @@ public sealed class StoryComparisonTests
             [cluster]
             like_mesos = true
             mesos.agent_count = 5
-            emulation.task_state.ratio_task_failed = 1
+            emulation.task_state = { ratio_task_failed = 1, every_task_failed = 'never' }
             task_rule = [{ match = 'task(work-1)', run_for = '20s' }]
             """;
         var scenario = ScenarioReader.Read("a.toml", File, ScenarioOverrides.None).Scenario;
