@@ -18,7 +18,7 @@ internal sealed class ProcessGuard
     // whether another process has got a session's id.
     private const string Script = """
         trap '' HUP INT QUIT TERM
-        exec >/dev/null 2>&1
+        exec 3>&1 >/dev/null 2>&1
         read_start() {
             started=
             read -r line <"/proc/$id/stat" && set -- ${line##*) } && started=${20}
@@ -100,7 +100,14 @@ internal sealed class ProcessGuard
     {
         // Closing the writer would flush, which throws if the shell has exited.
         await _shell.StandardInput.BaseStream.DisposeAsync().ConfigureAwait(false);
-        await _shell.WaitForExitAsync().ConfigureAwait(false);
+
+        // .NET learns of no exit in a program that ignores SIGCHLD, so the shell keeps its output
+        // open until its end.
+        using (var output = _shell.StandardOutput)
+        {
+            await output.ReadToEndAsync().ConfigureAwait(false);
+        }
+
         Forget();
     }
 

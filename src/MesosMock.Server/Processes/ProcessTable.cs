@@ -182,7 +182,10 @@ internal sealed class ProcessTable
     private ILookup<string, ProcessEntry> ReadVariablesOfStrays()
     {
         var ownStart = ById.GetValueOrDefault(Environment.ProcessId)?.Start ?? 0;
-        var ownSessions = ByParent[Environment.ProcessId].Select(child => child.Id).ToHashSet();
+
+        // Process 1 adopts all daemons, so its children are not only those that it has started.
+        var started = Environment.ProcessId == 1 ? [] : ByParent[Environment.ProcessId];
+        var ownSessions = started.Select(child => child.Id).ToHashSet();
         var pairs =
             from entry in ById.Values
             where entry.Start >= ownStart && !ownSessions.Contains(entry.Session)

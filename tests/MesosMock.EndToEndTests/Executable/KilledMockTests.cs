@@ -41,7 +41,7 @@ public sealed class KilledMockTests
         using var file = new TemporaryFile("");
         using var runs = new TemporaryFile("");
 
-        // The run blocks on a full pipe until the mock reads it. By then the watchdog knows the
+        // The run blocks on a full pipe until the mock reads it. By then the guard knows the
         // run's session, which alone identifies a process that has cleared its environment.
         var later = $"head -c 200000 /dev/zero; echo $$ > {file.Path}; exec env -i sleep 600";
         var probe = $"[ -s {runs.Path} ] && {{ {later}; }}; echo > {runs.Path}";

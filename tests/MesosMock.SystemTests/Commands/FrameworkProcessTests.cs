@@ -95,7 +95,7 @@ public sealed class FrameworkProcessTests
     }
 
     [FactWith("unshare", "mount", "setsid")]
-    public async Task Without_setsid_the_mock_warns_and_its_watchdog_still_kills_an_orphan()
+    public async Task Without_setsid_the_mock_warns_and_its_guard_still_kills_an_orphan()
     {
         const string Hide = "mount --bind /dev/null $(command -v setsid) && exec \"$0\" \"$@\"";
         using var file = new TemporaryFile("");
