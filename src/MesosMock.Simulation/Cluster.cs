@@ -4,7 +4,7 @@ namespace MesosMock.Simulation;
 /// The simulator: a master, its agents and everything that runs on them. Commands and time drive
 /// it; effects are its output. It never waits and reads no clock. One caller at a time.
 /// </summary>
-internal class Cluster
+internal abstract class Cluster
 {
     private readonly Simulator _simulator;
 
@@ -14,7 +14,7 @@ internal class Cluster
     /// <param name="journal">Stores the journal; null for none.</param>
     /// <param name="observe">Creates the observer, which is notified from the first agent on.
     /// </param>
-    public Cluster(
+    protected Cluster(
         ClusterOptions options,
         Instant start,
         IJournal? journal,
@@ -63,7 +63,7 @@ internal class Cluster
     /// <summary>
     /// A snapshot of the cluster. Take it where commands are applied; read it on any thread.
     /// </summary>
-    public virtual ClusterView View => new(_simulator);
+    public abstract ClusterView View { get; }
 
     /// <summary>How many targets a selector matches now.</summary>
     /// <param name="selector">A selector of one kind.</param>

@@ -5,7 +5,7 @@ namespace MesosMock.Simulation;
 
 /// <summary>
 /// All that an observer may ask of a cluster. It has the master's tables, but none of the parts
-/// that act: those only answer named questions, so that nothing here can send, draw or set a timer.
+/// that act: those only answer named questions, so that nothing here can send or set a timer.
 /// </summary>
 internal interface IClusterFacts
 {

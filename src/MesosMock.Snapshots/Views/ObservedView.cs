@@ -122,6 +122,9 @@ internal sealed record ObservedView : ClusterView
         .Select(WithRefusal)
         .FirstOrDefault();
 
+    // The generated code would hash fields that are filled on first use.
+    public override int GetHashCode() => base.GetHashCode();
+
     /// <returns>Null without <see cref="Tested"/>.</returns>
     internal Expectation? FindExpectation() =>
         Tested is null ? null : Expectation.Of(Options.Design, Tested.Work);
