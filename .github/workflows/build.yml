@@ -83,6 +83,17 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/run arm64
 
+  sweeps:
+    if: startsWith(github.ref, 'refs/tags/v')
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
+        with:
+          dotnet-version: "10.0.x"
+      - run: .ci/run sweeps
+
   pack:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -101,7 +112,7 @@ jobs:
 
   publish:
     if: startsWith(github.ref, 'refs/tags/v')
-    needs: [test, elsewhere, image, arm64, pack]
+    needs: [test, elsewhere, image, arm64, sweeps, pack]
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
