@@ -32,7 +32,8 @@ internal sealed class FaultView
     internal required ImmutableHashSet<(FrameworkId Framework, int Replica)> Replicas { get; init; }
 
     internal required ImmutableHashSet<(FrameworkId Framework, string Name)>
-        Successors { get; init; }
+        Successors
+    { get; init; }
 
     /// <summary>Whether the rule was armed or fired, and no longer acts.</summary>
     internal required bool HasRunOut { get; init; }

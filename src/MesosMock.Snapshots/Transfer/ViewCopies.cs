@@ -161,10 +161,10 @@ internal static class ViewCopies
 
     public static InverseOfferView CopyInverseOffer(
         ViewCodec codec, InverseOfferView? source) => new()
-    {
-        Record = codec.Message(source?.Record),
-        MadeAt = codec.Number(source?.MadeAt),
-    };
+        {
+            Record = codec.Message(source?.Record),
+            MadeAt = codec.Number(source?.MadeAt),
+        };
 
     public static ExecutorView CopyExecutor(ViewCodec codec, ExecutorView? source) => new()
     {
