@@ -36,7 +36,11 @@ test("the overview has the members and types of types.d.ts, and no others", asyn
     await mock.act("fault add kill.slow");
     await mock.act("tasks force task(web) TASK_FAILED");
     await mock.act("time step 1m");
-    const answer = await (await fetch(`${mock.control}/state?only=overview`)).json();
+
+    // The journal's file is written once a second of real time, and only then fails.
+    let answer;
+    do answer = await (await fetch(`${mock.control}/state?only=overview`)).json();
+    while (answer.overview.write_failures.length === 0);
     const folder = mkdtempSync(join(tmpdir(), "mesosmock-types-"));
     t.after(() => rmSync(folder, { recursive: true }));
     const file = join(folder, "answer.ts");
