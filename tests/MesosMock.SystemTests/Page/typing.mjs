@@ -7,6 +7,8 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { launch, startMock } from "./mock.mjs";
 
+const PATIENCE_MS = 120_000;
+
 const root = join(import.meta.dirname, "../../..");
 const page = join(root, "src/MesosMock.Server/Page");
 
@@ -21,6 +23,8 @@ const listsOf = (overview) => ({
     faults: overview.active.items,
     findings: overview.findings.items,
     stories: overview.stories.items,
+    steps: overview.stories.items.flatMap((story) => story.steps),
+    health: overview.health,
     ticks: overview.timeline.ticks,
     marks: overview.timeline.marks,
     bars: overview.timeline.rows.flatMap((row) => row.bars),
@@ -28,19 +32,27 @@ const listsOf = (overview) => ({
     events: overview.events,
 });
 
+/** Some items come in real time: the journal's file, for one, is only written once a second. */
+async function readFullOverview(mock) {
+    const deadline = AbortSignal.timeout(PATIENCE_MS);
+    for (;;) {
+        const answer = await (await fetch(`${mock.control}/state?only=overview`)).json();
+        const lists = listsOf(answer.overview);
+        const empty = Object.keys(lists).filter((name) => lists[name].length === 0);
+        if (empty.length === 0) return answer;
+        assert.ok(!deadline.aborted, `no ${empty.join(", ")}`);
+    }
+}
+
 test("the overview has the members and types of types.d.ts, and no others", async (t) => {
     const mock = await startMock(t, `journal = { file = "/dev/full" }`);
-    await launch(mock, "shop", ["web", "db", "db"], []);
+    await launch(mock, "shop", ["web", "db", "db"], ["web"]);
     await mock.act("time pause");
     await mock.act("time step 10s");
     await mock.act("fault add kill.slow");
     await mock.act("tasks force task(web) TASK_FAILED");
     await mock.act("time step 1m");
-
-    // The journal's file is written once a second of real time, and only then fails.
-    let answer;
-    do answer = await (await fetch(`${mock.control}/state?only=overview`)).json();
-    while (answer.overview.write_failures.length === 0);
+    const answer = await readFullOverview(mock);
     const folder = mkdtempSync(join(tmpdir(), "mesosmock-types-"));
     t.after(() => rmSync(folder, { recursive: true }));
     const file = join(folder, "answer.ts");
@@ -53,7 +65,4 @@ test("the overview has the members and types of types.d.ts, and no others", asyn
     ]);
 
     assert.equal(status, 0, `${stdout}${stderr}`);
-    for (const [name, list] of Object.entries(listsOf(answer.overview))) {
-        assert.ok(list.length > 0, `no ${name}`);
-    }
 });
