@@ -43,6 +43,18 @@ internal readonly struct Repeated<T> : IReadOnlyList<T>, IEquatable<Repeated<T>>
     /// <returns>The longer list; this one does not change.</returns>
     public Repeated<T> Add(T item) => [.. AsSpan(), item];
 
+    /// <summary>Converts each item. Unlike LINQ, this allocates only the result.</summary>
+    public Repeated<TResult> ConvertAll<TResult>(Func<T, TResult> convert)
+    {
+        var results = new TResult[Count];
+        for (var i = 0; i < Count; i++)
+        {
+            results[i] = convert(this[i]);
+        }
+
+        return new(results, Count);
+    }
+
     /// <summary>Enumerates the items without allocating.</summary>
     /// <returns>An enumerator over the items in place.</returns>
     public ReadOnlySpan<T>.Enumerator GetEnumerator() => AsSpan().GetEnumerator();

@@ -352,9 +352,13 @@ internal sealed class JobAccount(JobAccounts accounts)
     private void NoteRepeat(JobLaunch launch)
     {
         var job = launch.Job;
-        var live = job.Launches.Where(one => one is { Fate: JobFate.Running, IsKillAsked: false })
-            .ToList();
-        if ((live.LastOrDefault() ?? job.Finished) is not { } first)
+
+        // A framework whose tasks all look alike comes here with each launch.
+        var live = job.Live == 0
+            ? []
+            : job.Launches.Where(one => one is { Fate: JobFate.Running, IsKillAsked: false })
+                .ToArray();
+        if ((live is [.., var newest] ? newest : job.Finished) is not { } first)
         {
             return;
         }

@@ -214,10 +214,10 @@ internal sealed class JobAccounts(Observers observers)
     /// a launch has no run time, so it is a job only if all tasks of its framework are.</summary>
     public void AfterAccept(FrameworkId id, Repeated<OfferOperation> operations)
     {
-        var tasks = operations.SelectMany(operation => LaunchedTasks.Of(operation));
+        var tasks = LaunchedTasks.Of(operations);
         if (_entries.Find(id) is { Account.Count: > 0 } entry
             && (entry.TakesAllTasks || AreAllStatedJobs || !entry.HasServices)
-            && tasks.Count() > _launchesInCall)
+            && tasks.Count > _launchesInCall)
         {
             var listed = Cluster.FrameworkTable.Known.Find(id)?.Tasks ?? [];
             foreach (var task in tasks.Where(task => !listed.Contains(task.TaskId)))

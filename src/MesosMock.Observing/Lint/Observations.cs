@@ -62,14 +62,8 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
         ? Call.Accept
         : null;
 
-    /// <summary>The tasks of all the call's operations. LINQ for a single operation makes a task's
-    /// life in the simulator 12 % slower (benchmark TaskLife, one task for each ACCEPT).</summary>
-    public Repeated<TaskInfo> Launches => Accept?.Operations switch
-    {
-        null => [],
-        [var only] => LaunchedTasks.Of(only),
-        { } several => several.SelectMany(operation => LaunchedTasks.Of(operation)).ToRepeated(),
-    };
+    public Repeated<TaskInfo> Launches =>
+        Accept is { } accept ? LaunchedTasks.Of(accept.Operations) : [];
 
     /// <summary>Whether the call has an operation other than a LAUNCH without tasks.</summary>
     public bool UsesOffers

@@ -46,6 +46,12 @@ internal sealed class EndpointMap
                 _endpoints.Add($"{row.Path}.json", _endpoints[row.Path]);
             }
         }
+
+        // Nearly all calls come to these paths, which name no process.
+        foreach (var path in ApiPaths.All)
+        {
+            _endpoints[path] = Find(path);
+        }
     }
 
     /// <summary>Finds the endpoint for a raw request path, which still has its percent

@@ -29,7 +29,7 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
     public int Count { get; private set; }
 
     /// <summary>The oldest item; null if there is none.</summary>
-    public T? First => this.FirstOrDefault();
+    public T? First => _firstPage?.First;
 
     public ViewList<TView> Views
     {
@@ -190,6 +190,8 @@ internal sealed class PagedList<T, TView>(Func<T, TView> view) : IEnumerable<T>
         public bool IsFull => End == PageSize;
 
         public bool HasViews => _views is not null;
+
+        public T? First => Array.Find(_items, item => item is not null);
 
         public T? this[int place] => _items[place];
 

@@ -26,9 +26,6 @@ internal abstract class Timer
     /// <summary>Whether the timer is periodic; such a timer has no cause in the journal.</summary>
     public virtual bool IsRegular => false;
 
-    /// <summary>The timer's name in the journal.</summary>
-    public string Name => GetType().Name;
-
     public abstract void Fire(Simulator simulator);
 }
 

@@ -103,7 +103,7 @@ internal static class CommandEntries
                 Count = accept.OfferIds.Count,
                 Detail = accept.OfferIds.Count > 0 ? accept.OfferIds[0].Value : null,
                 Operations = OperationTypes.Of(accept),
-                LaunchedNames = [.. TaskNames.LaunchedBy(accept).Select(task => task.Name)],
+                LaunchedNames = TaskNames.LaunchedBy(accept).ConvertAll(task => task.Name),
             },
             { Decline: { } decline } => entry with { Count = decline.OfferIds.Count },
             { Kill: { } kill } => entry with

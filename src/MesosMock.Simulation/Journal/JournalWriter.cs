@@ -9,6 +9,9 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal) : IJ
 {
     private const long NoCause = 0;
 
+    // The native program makes a new string for each Type.Name, and the journal would keep them.
+    private readonly Dictionary<Type, string> _timerNames = [];
+
     // The timer that fires now, until its first effect puts it into the journal.
     private Timer? _unrecordedTimer;
 
@@ -217,11 +220,17 @@ internal sealed class JournalWriter(Simulator simulator, IJournal? journal) : IJ
             Cause = Append(new JournalEntry
             {
                 Kind = JournalKind.Timer,
-                Type = timer.Name,
+                Type = NameOf(timer),
             });
         }
 
         return Append(entry);
+    }
+
+    private string NameOf(Timer timer)
+    {
+        var type = timer.GetType();
+        return _timerNames.TryGetValue(type, out var name) ? name : _timerNames[type] = type.Name;
     }
 
     private long Append(in JournalEntry entry)

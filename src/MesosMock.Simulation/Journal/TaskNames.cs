@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Runtime.InteropServices;
+using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 
@@ -24,13 +25,14 @@ internal sealed class TaskNames
 
     public IEnumerable<TaskLabel> Remembered => _newer.Values.Concat(_older.Values);
 
-    public static IEnumerable<TaskInfo> LaunchedBy(AcceptCall accept) =>
-        accept.Operations.SelectMany(operation => operation switch
-        {
-            { Launch: { } launch } => launch.TaskInfos,
-            { LaunchGroup: { } group } => group.TaskGroup.Tasks,
-            _ => [],
-        });
+    /// <summary>Unlike <see cref="LaunchedTasks"/>, this has the tasks of an operation whose type
+    /// is wrong, too.</summary>
+    public static Repeated<TaskInfo> LaunchedBy(AcceptCall accept) =>
+        accept.Operations is [{ Launch: { } only }]
+            ? only.TaskInfos
+            : accept.Operations
+                .SelectMany(one => one.Launch?.TaskInfos ?? one.LaunchGroup?.TaskGroup.Tasks ?? [])
+                .ToRepeated();
 
     /// <summary>Takes the label of a new task.</summary>
     /// <returns>Whether an earlier task may have the same one.</returns>

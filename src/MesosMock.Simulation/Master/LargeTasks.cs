@@ -119,8 +119,9 @@ internal sealed class LargeTasks
             ? new() { User = command.User, Value = DigestOf(command) }
             : KeepWords(command);
 
-    private static string TextOf(CommandInfo command) =>
-        string.Join('\n', command.Arguments.Prepend(command.Value));
+    private static string TextOf(CommandInfo command) => command.Arguments.IsEmpty
+        ? command.Value ?? ""
+        : string.Join('\n', command.Arguments.Prepend(command.Value));
 
     private static TaskInfo KeepIdentity(TaskInfo info) => new()
     {

@@ -158,9 +158,9 @@ internal static class AcceptHandler
         // offer; the other offers only end.
         simulator.Allocator.Recover(offers[0], grant.Converted);
         simulator.Allocator.Recover(offers[0], grant.Declined, refusal);
-        foreach (var offer in offers.Skip(1))
+        for (var i = 1; i < offers.Count; i++)
         {
-            simulator.Allocator.Recover(offer, ResourceSet.Empty);
+            simulator.Allocator.Recover(offers[i], ResourceSet.Empty);
         }
 
         simulator.Allocator.EndFilterBatch();
@@ -297,6 +297,9 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     private ResourceSet _shared = offered.Shared;
     private long _printedLength;
 
+    // Most calls only launch tasks, which spares them three subtractions.
+    private bool _hasConverted;
+
     public required OfferUse Result { get; init; }
 
     public Framework Framework => offer.Framework;
@@ -313,7 +316,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
 
     /// <summary>The unused resources that the ACCEPT's operations produced, except those that a
     /// later operation converted back.</summary>
-    public ResourceSet Converted => Unused.Subtract(_offered);
+    public ResourceSet Converted => _hasConverted ? Unused.Subtract(_offered) : ResourceSet.Empty;
 
     /// <summary>
     /// What was offered and not used. Differs from Mesos: a master subtracts the converted
@@ -350,6 +353,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     public void Convert(ResourceSet consumed, ResourceSet converted)
     {
         Use(consumed);
+        _hasConverted = true;
         allocator.Claim(offer, _offered, converted);
         Remaining = Remaining.Add(converted);
     }
@@ -359,6 +363,7 @@ internal sealed class OfferedResources(Offer offer, ResourceSet offered, Allocat
     public void ConvertForLater(ResourceSet consumed, ResourceSet converted)
     {
         Use(consumed);
+        _hasConverted = true;
         allocator.Claim(offer, _offered, converted);
         _forLater = _forLater.Add(converted);
     }
@@ -389,7 +394,7 @@ internal static class InvalidOffers
         simulator.Warn(
             $"ACCEPT call of framework {framework.Id.Value} used invalid offers: {invalid}");
         Discard(call, simulator);
-        var tasks = call.Operations.Sum(operation => LaunchedTasks.Of(operation).Count);
+        var tasks = LaunchedTasks.Of(call.Operations).Count;
         invalid = CallLimits.Cut(invalid, copies: tasks + call.Operations.Count);
         foreach (var operation in call.Operations)
         {

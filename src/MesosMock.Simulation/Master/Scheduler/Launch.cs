@@ -213,6 +213,11 @@ internal static class LaunchedTasks
         OfferOperationType.LaunchGroup => operation.LaunchGroup?.TaskGroup.Tasks ?? [],
         _ => [],
     };
+
+    /// <summary>The tasks of all operations. LINQ for a single operation makes a task's life in the
+    /// simulator 12 % slower (benchmark TaskLife, one task for each ACCEPT).</summary>
+    public static Repeated<TaskInfo> Of(Repeated<OfferOperation> operations) =>
+        operations is [var only] ? Of(only) : operations.SelectMany(one => Of(one)).ToRepeated();
 }
 
 /// <summary>Adds valid tasks to the agent (src/master/master.cpp, Master::addTask).</summary>
