@@ -44,6 +44,19 @@ public sealed class JobGuessTests
         Assert.Equal(expected, $"{run.Story.Verdict}");
     }
 
+    [Theory]
+    [InlineData("2", Verdict.Pass)]
+    [InlineData("3", Verdict.Fail)]
+    [InlineData("'any'", Verdict.Fail)]
+    internal void A_job_may_be_given_up_only_after_its_stated_attempts(
+        string attempts, Verdict expected)
+    {
+        var run = new ScriptedRun($"{Queue}\napps.a.max_attempts = {attempts}").Play(
+            Four, "fail a.1; launch a.2=a; wait 20; fail a.2; wait 150");
+
+        Assert.Equal(expected, run.Story.Verdict);
+    }
+
     [Fact]
     public void A_copy_on_the_same_stream_may_be_speculative_without_a_winner() =>
         Assert.Equal("Unclear", JudgeRepeat("launch a.2=a; kill a.2"));
