@@ -8,6 +8,17 @@ public sealed class SinglePollTests
     private static readonly JudgeSettings Batch = new() { Kind = FrameworkKind.Batch };
 
     [Theory]
+    [InlineData("", true)]
+    [InlineData("kill gone.1", false)]
+    public void Held_offers_are_unanswered_only_until_the_next_call(string call, bool isUnanswered)
+    {
+        var framework = new ScriptedRun().Play("hold-offers; wait 10", call, "wait 1").Framework;
+
+        Assert.NotEmpty(framework.Offers);
+        Assert.Equal(isUnanswered, Responsiveness.HasUnansweredOffers(framework));
+    }
+
+    [Theory]
     [InlineData("", "JobNotOver")]
     [InlineData("launch a.1; finish a.1", "")]
     [Trait(Tier.Name, Tier.Fast)]
