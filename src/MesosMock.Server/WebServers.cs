@@ -14,7 +14,11 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     private const int StopPausesMax = 10;
     private static readonly TimeSpan StopPause = TimeSpan.FromMilliseconds(50);
 
-    // So is the time that a reset waits for a client's first request.
+    // After a reset, the old server still answers the reset itself, and requests that have begun.
+    // That may take seconds on a busy computer, so only a client that does not read ends it early.
+    private const int ResetPausesMax = 200;
+
+    // The time that a reset waits for a client's first request is counted in short sleeps, too.
     private static readonly TimeSpan RequestPause = TimeSpan.FromMilliseconds(4);
 
     private readonly List<KestrelServer> _servers = [];
@@ -24,6 +28,7 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     private readonly Backlogs _backlogs =
         new(services.Options.TotalBacklogBytesMax, services.Logger);
     private Task? _stopped;
+    private bool _hasPassedOn;
 
     /// <summary>The TLS layer of all web servers; null without TLS.</summary>
     public TlsServer? Tls { get; } = services.Options.Tls.IsEnabled
@@ -55,6 +60,7 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     /// their requests. The ports of agents end with their cluster.</summary>
     public async Task KeepPortsAsync(KeptSockets kept)
     {
+        _hasPassedOn = true;
         var listeners = _listeners.OfType<PortListener>().ToList();
         foreach (var listener in listeners)
         {
@@ -85,13 +91,15 @@ internal sealed class WebServers(EndpointServices services, ILoggerFactory logge
     public async Task StopAsync()
     {
         _stopped ??= StopServersAsync();
-        for (var pauses = 0; pauses < StopPausesMax && !_stopped.IsCompleted; pauses++)
+        for (var pauses = 0; pauses < FindPausesMax() && !_stopped.IsCompleted; pauses++)
         {
             await Task.WhenAny(_stopped, Task.Delay(StopPause)).ConfigureAwait(false);
         }
 
         await _abort.CancelAsync().ConfigureAwait(false);
         await _stopped.ConfigureAwait(false);
+
+        int FindPausesMax() => _hasPassedOn && _backlogs.IsEmpty ? ResetPausesMax : StopPausesMax;
     }
 
     public void Dispose()

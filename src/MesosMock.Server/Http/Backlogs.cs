@@ -15,6 +15,9 @@ internal sealed class Backlogs(long bytesMax, ILogger logger)
     private long _bytes;
     private long _lastTurn;
 
+    /// <summary>Whether no client is behind.</summary>
+    public bool IsEmpty => Interlocked.Read(ref _bytes) <= 0;
+
     public Backlog Open(BaseConnectionContext connection)
     {
         var backlog = new Backlog(this);
