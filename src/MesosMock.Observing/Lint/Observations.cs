@@ -130,7 +130,18 @@ internal readonly record struct SeenCall(Call Call, string? StreamId, long Entry
 }
 
 /// <summary>An operation that the master has dropped, with the master's reason.</summary>
-internal sealed record DroppedOperation(OfferOperation Operation, string Why);
+internal sealed record DroppedOperation(OfferOperation Operation, string Why)
+{
+    public const string Remedy = "Correct that operation; the launch needs what it was to make.";
+
+    /// <returns>Null unless the lack of what the operation was to make explains a refused launch.
+    /// </returns>
+    public string? Explain(MasterRefusal? refusal) =>
+        Operation.Type is { } type and (OfferOperationType.Reserve or OfferOperationType.Create)
+        && refusal?.Kind is RefusalKind.InsufficientResources or RefusalKind.RoleNotOffered
+            ? $"the {EnumNames<OfferOperationType>.Name(type)} before it was dropped: {Why}"
+            : null;
+}
 
 /// <summary>An event that was sent to a framework.</summary>
 /// <param name="Event">The event.</param>

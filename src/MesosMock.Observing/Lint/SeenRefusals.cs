@@ -143,7 +143,8 @@ internal sealed class SeenRefusals(WatchedFramework framework)
         var invalid = seen.Invalid is [.., var (task, refusal)] && task.TaskId == launch.Task
             ? refusal
             : null;
-        var cause = Clip(invalid?.Summary ?? invalid?.Shortfall ?? launch.Message);
+        var summary = seen.Dropped?.Explain(invalid) ?? invalid?.Summary ?? invalid?.Shortfall;
+        var cause = Clip(summary ?? launch.Message);
         var launched = Record.Launches - _launchCount;
         return new(framework.Id, launch.At, cause)
         {

@@ -53,9 +53,14 @@ internal sealed class OfferOperations(Simulator simulator)
 
     /// <summary>The master refuses an operation because the operation is invalid, not because its
     /// offers are.</summary>
-    public void RefuseInvalid(Framework framework, OfferOperation info, string message)
+    /// <param name="framework">The framework.</param>
+    /// <param name="info">The operation.</param>
+    /// <param name="message">Mesos's text.</param>
+    /// <param name="summary">The cause in plainer words; null for none.</param>
+    public void RefuseInvalid(
+        Framework framework, OfferOperation info, string message, string? summary = null)
     {
-        simulator.Observers.OnOperationDropped(info, message);
+        simulator.Observers.OnOperationDropped(info, summary ?? message);
         Refuse(framework, info, message);
     }
 

@@ -68,10 +68,11 @@ internal sealed class LaunchInvalid : FrameworkRule
             }
 
             var id = SubjectOf(task.TaskId);
-            var cause = refusal.Summary ?? $"\"{refusal.Text.Kept}\"";
+            var ofDrop = seen.Dropped?.Explain(refusal);
+            var cause = ofDrop ?? refusal.Summary ?? $"\"{refusal.Text.Kept}\"";
             Report(new Claim(id, $"{LabelOf(id)} was refused: {cause}", seen.Entry)
             {
-                Remedy = FindRemedy(refusal),
+                Remedy = ofDrop is null ? FindRemedy(refusal) : DroppedOperation.Remedy,
             });
         }
     }

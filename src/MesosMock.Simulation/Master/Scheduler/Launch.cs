@@ -423,7 +423,10 @@ internal static class ResourceOperation
 
         if (Refuse(operation, grant) is { } refusal)
         {
-            simulator.Operations.RefuseInvalid(grant.Framework, operation, refusal);
+            var wanted = operation.Reserve?.Resources ?? operation.Create?.Volumes ?? [];
+            var shortfall =
+                NeededResources.DescribeShortfall(ResourceSet.FromWire(wanted), grant.Remaining);
+            simulator.Operations.RefuseInvalid(grant.Framework, operation, refusal, shortfall);
             return;
         }
 

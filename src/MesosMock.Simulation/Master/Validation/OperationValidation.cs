@@ -193,6 +193,24 @@ internal sealed class NeededResources(ITaskValidationContext context)
         return this;
     }
 
+    /// <returns>Null if there is enough of each scalar resource.</returns>
+    public static string? DescribeShortfall(ResourceSet needed, ResourceSet available)
+    {
+        foreach (var name in NamesOf(needed))
+        {
+            var left = available.Scalar(name) ?? 0;
+            if (needed.Scalar(name) is { } wanted && wanted > left)
+            {
+                var needs = FixedPoint.ToDouble(wanted);
+                var has = FixedPoint.ToDouble(left);
+                return FormattableString.Invariant(
+                    $"it needs {needs} {name}, and the offer has {has} left");
+            }
+        }
+
+        return null;
+    }
+
     /// <param name="message">Mesos's text, which hides a wrong role in two long lists.</param>
     public MasterRefusal Refuse(string message)
     {
@@ -201,8 +219,10 @@ internal sealed class NeededResources(ITaskValidationContext context)
             return new(RefusalKind.RoleNotOffered, message) { Summary = wrongRole };
         }
 
-        return RefuseUnknownName(message)
-            ?? new(RefusalKind.InsufficientResources, message) { Shortfall = DescribeShortfall() };
+        return RefuseUnknownName(message) ?? new(RefusalKind.InsufficientResources, message)
+        {
+            Shortfall = DescribeShortfall(inOfferRole, context.Available),
+        };
     }
 
     public override string ToString()
@@ -244,23 +264,6 @@ internal sealed class NeededResources(ITaskValidationContext context)
             Summary = $"the agent has no resource '{shown}'",
             NearestResource = nearest,
         };
-    }
-
-    private string? DescribeShortfall()
-    {
-        foreach (var name in NamesOf(inOfferRole))
-        {
-            var left = context.Available.Scalar(name) ?? 0;
-            if (inOfferRole.Scalar(name) is { } wanted && wanted > left)
-            {
-                var needs = FixedPoint.ToDouble(wanted);
-                var has = FixedPoint.ToDouble(left);
-                return FormattableString.Invariant(
-                    $"it needs {needs} {name}, and the offer has {has} left");
-            }
-        }
-
-        return null;
     }
 
     private string? DescribeWrongRole()
