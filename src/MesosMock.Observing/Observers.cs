@@ -12,6 +12,7 @@ internal sealed class Observers : IClusterObserver
 {
     private readonly RelatedActions _related;
     private readonly Judges _judges;
+    private readonly DeclinedOffers _declined;
 
     // An account lives as long as the record of its framework.
     private readonly ConditionalWeakTable<Framework, ServiceAccount> _services = [];
@@ -29,6 +30,7 @@ internal sealed class Observers : IClusterObserver
         FinishedWork = new FinishedWork(Cluster);
         Jobs = new JobAccounts(this);
         _judges = new Judges(this);
+        _declined = new DeclinedOffers(Cluster);
         Silences = new Silences(this, _judges);
         Scheduler = new SchedulerWatch(this, _judges);
         Takeover = new Takeover(this);
@@ -162,8 +164,9 @@ internal sealed class Observers : IClusterObserver
         {
             Stories.BeforeOperatorCall(call);
         }
-        else if (command is Command.Scheduler { Call: { Accept: not null, FrameworkId: not null } })
+        else if (command is Command.Scheduler { Call: { Accept: { } accept, FrameworkId: { } } })
         {
+            _declined.BeforeAccept(accept);
             Jobs.BeforeAccept();
         }
     }
@@ -179,6 +182,7 @@ internal sealed class Observers : IClusterObserver
 
         if (command is Command.Scheduler { Call: { Accept: { } accept, FrameworkId: { } id } })
         {
+            _declined.AfterAccept();
             Jobs.AfterAccept(id, accept.Operations);
         }
 
@@ -289,6 +293,7 @@ internal sealed class Observers : IClusterObserver
         History?.OnLaunch(task);
         FinishedWork.OnLaunch(task);
         Jobs.OnLaunch(task);
+        _declined.OnLaunch(task);
         ServicesOf(task.Framework).OnLaunch(task, this);
     }
 
@@ -367,6 +372,11 @@ internal sealed class Observers : IClusterObserver
 
     public void OnOfferUnused(Offer offer)
     {
+        if (offer.Outcome != OfferOutcome.Expired)
+        {
+            _declined.OnDeclined(offer);
+        }
+
         for (var i = 0; i < Stories.Followed.Count; i++)
         {
             Stories.Followed[i].Evidence?.OnUnused(offer);

@@ -119,6 +119,7 @@ internal static class DesignReader
         RepeatsJobs = app.ReadOptional(RepeatsJobsKey, defaults.RepeatsJobs, Fact),
         MaxAttempts = app.ReadOptional(AppDesign.MaxAttemptsKey, defaults.MaxAttempts, Attempts),
         ConstantFlow = app.ReadOptional(AppDesign.ConstantFlowKey, defaults.ConstantFlow, Fact),
+        MovesData = app.ReadOptional(AppDesign.MovesDataKey, defaults.MovesData, Fact),
     };
 
     private static bool IsCountOrWord(TomlValue value) => value is TomlInteger or TomlString;

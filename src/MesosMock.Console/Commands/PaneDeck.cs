@@ -136,7 +136,8 @@ internal sealed class PaneDeck(IReadOnlyList<Pane> panes)
         var summaryRows = view switch
         {
             null or { StoriesByLastAction.Count: 0 } => 0,
-            { StoriesByLastAction: [.., { Judgement.Question: not null }] } => QuestionRows,
+            { StoriesByLastAction: [.., { Question: { } question }] } =>
+                QuestionRows + (question.WantsNumber is null ? 0 : 1),
             { Scheduler: null } when StoryChoice.FindToReplay(view) is null => 1,
             _ => 2,
         };

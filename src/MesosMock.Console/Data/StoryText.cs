@@ -70,7 +70,7 @@ internal static class StoryText
             : "";
 
         // The answers to a question have lines of their own.
-        var text = (story.Judgement?.Question is null ? story.End : story.Summary) + overlaps;
+        var text = (story.Question is null ? story.End : story.Summary) + overlaps;
         return text == story.Summary ? null : ToneText.Of(Tone.Dim, $"    {text}");
     }
 

@@ -68,9 +68,9 @@ internal sealed record AskedDifferences(IReadOnlyList<Problem> Present, Instant 
             ProblemKind.JobsStopped => jobs.Flow.BeganAt > seenAt,
             ProblemKind.FewerJobs =>
                 jobs.Flow.FindMostSince(seenAt, needsFinish: false) >= difference.Expected,
-            ProblemKind.WorkMissing or ProblemKind.JobGivenUp =>
+            ProblemKind.WorkMissing or ProblemKind.JobGivenUp or ProblemKind.JobNeverStarted =>
                 !jobs.Lost.Any(job => difference.Tasks.Contains(jobs.NameOf(job))),
-            ProblemKind.VersionChanged =>
+            ProblemKind.VersionChanged or ProblemKind.SpreadLost =>
                 !live.Any(task => difference.Tasks.Contains(task.Id.Value)),
             ProblemKind.UpgradeUnfinished => ofApp.Any(task => task.LaunchedAt > seenAt),
             _ => true,

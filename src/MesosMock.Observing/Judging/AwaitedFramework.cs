@@ -144,7 +144,6 @@ internal sealed class AwaitedFramework(Observers observers, Judges judges)
         if (!isPolled || !judges.All.Contains(judge))
         {
             var facts = observers.Scheduler.FactsFor(judge);
-            judge.TakesCensus = judges.IsSmallEnoughForCensus;
             judge.Poll(facts with { MayBeReplaced = !_hasBaseline });
         }
 

@@ -29,6 +29,16 @@ internal static class DifferenceText
             ProblemKind.DaemonNotReplaced =>
                 $"{app} lacked a task for {Time(problem.Found)}, until its agent failed, too",
             ProblemKind.VersionChanged => $"{tasks} {problem.Detail}",
+            ProblemKind.KeepsScaling => $"{app} keeps changing its number of tasks",
+            ProblemKind.SpreadLost => $"{tasks} share an agent, although another one was offered",
+            ProblemKind.DataMoved =>
+                $"{tasks} runs without its volume, which is on {problem.Detail}",
+            ProblemKind.DataDropped =>
+                $"{tasks} runs without its volume, although {problem.Detail} was there",
+            ProblemKind.ReservationLeaked => $"{app} leaves {problem.Detail}",
+            ProblemKind.JobNeverStarted => $"{tasks} never started, and was not launched again",
+            ProblemKind.OtherPace => $"a {job} begins every {Tenths(problem.Found)}; "
+                + $"before, every {Tenths(problem.Expected)}",
             ProblemKind.UpgradeUnfinished => $"the upgrade of {app} is unfinished: "
                 + $"{problem.Found} of {problem.Expected} tasks are old",
             ProblemKind.TaskUnhealthy when problem.Found == 1 => $"{tasks} is unhealthy",
@@ -54,34 +64,39 @@ internal static class DifferenceText
         };
     }
 
-    /// <summary>Commands, variables and labels may have secrets, so only the part is named, or the
-    /// program if that is another one.</summary>
-    public static Problem Describe(Problem problem, ServiceDifference changed)
+    /// <summary>Commands, variables and labels may have secrets, so a field is only named. Images,
+    /// programs and numbers are quoted.</summary>
+    /// <param name="path">The field that differs.</param>
+    /// <param name="task">The new task.</param>
+    /// <param name="old">A task from before; null for none.</param>
+    public static string OfChange(string path, ClusterTask task, ClusterTask? old)
     {
-        if (changed is not { Tasks: [var task, ..], Part: { } part })
+        var now = TaskFields.Of(task)[path];
+        var earlier = old is null ? FieldValue.Absent : TaskFields.Of(old)[path];
+        return path switch
         {
-            return problem;
-        }
-
-        var before = changed.App.Before.Tasks;
-        var old = before.Find(one => one.Replica == task.Replica)
-            ?? changed.App.Lost.Concat(before).FirstOrDefault();
-        var now = BeginningOf(task, part);
-        var earlier = BeginningOf(old, part);
-        var detail = part switch
-        {
-            VersionPart.Name => $"runs in place of {earlier}",
-            VersionPart.Image when now != earlier => $"has the image \"{now}\", not \"{earlier}\"",
-            VersionPart.Command => OfProgram(now, earlier),
-            VersionPart.Uris => "has other URIs than before",
-            VersionPart.Labels => "has other labels than before",
-            VersionPart.Volumes => "has other volumes than before",
-            VersionPart.HealthCheck when now is "" => "has no health check any more",
-            VersionPart.HealthCheck => "has another health check than before",
-            _ => $"has another {TextTypes.WordOf(part)} than before",
+            TaskFields.Name => $"runs in place of {Clip(old?.Info.Name ?? "")}",
+            _ when now == FieldValue.Absent => $"has no {path} any more",
+            _ when earlier == FieldValue.Absent => $"has {path}, unlike before",
+            TaskFields.Command when old is not null =>
+                OfProgram(TaskVersion.ProgramOf(task.Info), TaskVersion.ProgramOf(old.Info)),
+            _ when TaskFields.IsImage(path) && Clip(now.Plain) != Clip(earlier.Plain) =>
+                $"has the image \"{Clip(now.Plain)}\", not \"{Clip(earlier.Plain)}\"",
+            _ when now.IsNumber && !(now.Plain + earlier.Plain).Contains('\n') =>
+                $"has {path} = {now.Plain}, not {earlier.Plain}",
+            _ => $"has another {path} than before",
         };
+    }
 
-        return problem.About(task.Label) with { Detail = detail };
+    public static string OfTakenValue(string path, ClusterTask owner) =>
+        $"has the {path} of {owner.Label.Text}";
+
+    /// <summary>Such as <c>cpus:1; mem:64 reserved and unused on S1</c>.</summary>
+    public static string Of(LeakedResources leak)
+    {
+        var others = leak.Agents > 1 ? $" and {leak.Agents - 1} more" : "";
+        return $"{Clip($"{leak.Amounts}")} reserved and unused on "
+            + SelectorMatcher.ShortIdOf(leak.Agent) + others;
     }
 
     /// <summary>Names only programs, since arguments and variables may be secrets.</summary>
@@ -98,20 +113,12 @@ internal static class DifferenceText
     private static string? NameProgram(string command)
     {
         var word = string.Concat(command.TakeWhile(character => !char.IsWhiteSpace(character)));
-        return word.Contains('=') ? null : TextLengths.Clip(word, LengthMax);
+        return word.Contains('=') ? null : Clip(word);
     }
 
     private static string Time(double seconds) => SpanText.Rough(TimeSpan.FromSeconds(seconds));
 
-    private static string BeginningOf(ClusterTask? task, VersionPart part)
-    {
-        var text = task switch
-        {
-            null => "",
-            _ when part == VersionPart.Command => TaskVersion.ProgramOf(task.Info),
-            _ => TaskVersion.TextOf(task, part),
-        };
+    private static string Tenths(double seconds) => SpanText.Tenths(TimeSpan.FromSeconds(seconds));
 
-        return TextLengths.Clip(text, LengthMax);
-    }
+    private static string Clip(string text) => TextLengths.Clip(text, LengthMax);
 }

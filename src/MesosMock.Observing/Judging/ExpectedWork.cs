@@ -89,7 +89,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
     {
         if (observers.ServicesOf(Framework) is var account && account != Baseline.Account)
         {
-            Services.MoveTo(account, tasks, ViewOf(judge), RulesOf(judge, tasks));
+            Services.MoveTo(account, tasks, FactsOf(judge, tasks));
         }
 
         // A framework that is mending a failure may go on with its start afterwards.
@@ -100,7 +100,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
         }
 
         var counted = observers.TimeLimits.AreOff ? TimeSpan.Zero : passed;
-        Services.Update(tasks, ViewOf(judge), RulesOf(judge, tasks), counted);
+        Services.Update(tasks, FactsOf(judge, tasks), counted);
         HasChangedAtFailure =
             HasNewNumber && (HasChangedAtFailure || isDisturbed || observers.Failures.IsFollowing);
     }
@@ -111,7 +111,7 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
     {
         if (Baseline.Account.HasOpenReturn)
         {
-            var found = ServiceDifferences.Find(Baseline, Framework, tasks, ViewOf(judge));
+            var found = ServiceDifferences.Find(FactsOf(judge, tasks), tasks);
             Baseline.Account.OnSurplus(found.Returned);
         }
     }
@@ -148,16 +148,11 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
     }
 
     /// <summary>What a pass has not verified about the framework's services.</summary>
-    public IEnumerable<string> FindUnverified(bool hasStatedHealth, bool takesCensus)
+    public IEnumerable<string> FindUnverified(bool hasStatedHealth)
     {
         if (!hasStatedHealth && Services.IsByNumber && Replicas > 0)
         {
             yield return JudgementText.SameWork;
-        }
-
-        if (hasStatedHealth && !takesCensus && Replicas > 0)
-        {
-            yield return "that no work runs twice (too many tasks)";
         }
 
         if (hasStatedHealth && Services.ToleratedKills is [_, ..] killed)
@@ -179,16 +174,14 @@ internal sealed class ExpectedWork(ServiceBaseline baseline, Presence presence, 
             // A KILL for a job that had already failed does not excuse its retry.
             && !(task.IsKillAsked && (task.State == TaskState.Killed || isService(task))));
 
-    private ServiceRules RulesOf(Judge judge, TaskSurvey tasks) =>
+    private ServiceFacts FactsOf(Judge judge, TaskSurvey tasks) =>
         new(Baseline, judge.Design, Framework, Cluster)
         {
             Settings = judge.Expected,
+            IsService = judge.IsService,
             HasStatedHealth = judge.HasStatedHealth,
             Running = tasks.Running,
         };
-
-    private ServiceView ViewOf(Judge judge) =>
-        new(judge.Design, judge.IsService, Cluster.AgentTable.All, judge.TakesCensus);
 
     /// <summary>Whether more services may follow. A framework shows that its start is over when it
     /// has declined an offer, and has paused for longer than between its launches.</summary>

@@ -7,11 +7,14 @@ namespace MesosMock.Observing.Judging;
 /// <param name="observers">The cluster's observers.</param>
 internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers observers)
 {
-    private readonly List<JobPace> _ofApps =
-        account.Flow.FindPacesOfApps(until: observers.Cluster.Now);
+    // An app has this many of its pauses to show its pace.
+    private const int PausesMax = 3;
 
-    // The apps among them that have begun no job since the mending.
-    private List<JobPace> _silentApps = [];
+    private readonly List<JobSchedule> _ofApps =
+        account.Flow.Schedules.FindRegular(observers.Cluster.Now);
+
+    // The apps among them that have not shown their pace since the mending.
+    private List<JobSchedule> _openApps = [];
 
     // When the framework had mended the failure's newest step; null until then.
     private (Instant At, bool HadJobs)? _mended;
@@ -34,8 +37,9 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers obse
     /// <summary>How the flow differs from before; null for not at all, or not yet.</summary>
     public Problem? Difference { get; private set; }
 
-    private TimeSpan Patience => _silentApps.Append(pace).Max(
-        one => one.FindPatience(account.RunTime, Cluster.Clock.Speed) / Cluster.Clock.Speed);
+    private TimeSpan Patience => _openApps.Select(PatienceOf).Append(PatienceOf(pace)).Max();
+
+    private JobSchedules Schedules => account.Flow.Schedules;
 
     private IClusterFacts Cluster => observers.Cluster;
 
@@ -67,7 +71,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers obse
     public void OnStep()
     {
         _mended = null;
-        _silentApps = [.. _ofApps];
+        _openApps = [.. _ofApps];
         _waited = TimeSpan.Zero;
         _isProven = false;
         _isGivenUp = false;
@@ -88,16 +92,15 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers obse
         var most = account.Flow.FindMostSince(since, needsFinish: hadJobs);
         var app = account.Flow.AppOf(pace.Newest);
         var flows = MayRunLow(design, app) || most >= pace.Level;
-        _silentApps.RemoveAll(one => MayRunLow(design, WorkLikeness.TitleOf(one.Newest))
-            || account.Flow.HasBegunSince(since, one.Newest));
-        _isProven = flows && _silentApps is [];
+        var limit = design.Timeout ?? Steadiness.RecoveryTimeout;
+        _openApps.RemoveAll(one => MayRunLow(design, one.App) || KeepsPace(one, since, limit));
+        _isProven = flows && _openApps is [];
         if (_isProven)
         {
             Difference = null;
             return;
         }
 
-        var limit = design.Timeout ?? Steadiness.RecoveryTimeout;
         _waited += observers.TimeLimits.AreOff ? TimeSpan.Zero : passed;
         _isGivenUp |= Patience > limit + design.CalmTime;
         if (!IsWaiting || _waited < Durations.Min(Patience, limit))
@@ -112,7 +115,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers obse
         Difference = (_isGivenUp, flows) switch
         {
             (true, _) => null,
-            (_, true) => DescribeSilent(framework.Info.Name, _silentApps[0], since),
+            (_, true) => Describe(framework.Info.Name, _openApps[0], since),
             _ => Describe(framework.Info.Name, app, most),
         };
     }
@@ -126,17 +129,30 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers obse
         return obstacles.Find(new(ProblemKind.NoTask, framework.Info.Name), tasks, sample.ToList);
     }
 
-    private Problem DescribeSilent(string framework, JobPace silent, Instant since)
-    {
-        var app = WorkLikeness.TitleOf(silent.Newest);
+    private TimeSpan PatienceOf(JobPace any) =>
+        any.FindPatience(account.RunTime, Cluster.Clock.Speed) / Cluster.Clock.Speed;
 
-        return new(ProblemKind.JobsStopped, framework)
+    private TimeSpan PatienceOf(JobSchedule app) =>
+        _mended is var (since, _) && Schedules.HasBegunSince(since, app)
+            ? (PausesMax * app.Pace.Gap / Cluster.Clock.Speed) + JobFlow.FollowingTime
+            : PatienceOf(app.Pace);
+
+    /// <summary>One job must do if the time limit is too short to see a pace.</summary>
+    private bool KeepsPace(JobSchedule app, Instant since, TimeSpan limit) =>
+        Schedules.HasBegunSince(since, app)
+        && (PatienceOf(app) > limit || Schedules.FindTimePerJob(since, app) / app.Pace.Usual
+            is >= 1 / JobSchedules.Spread and <= JobSchedules.Spread);
+
+    private Problem Describe(string framework, JobSchedule app, Instant since)
+    {
+        var hasBegun = Schedules.HasBegunSince(since, app);
+        return new(hasBegun ? ProblemKind.OtherPace : ProblemKind.JobsStopped, framework)
         {
-            App = app,
-            Detail = app,
-            Found = (Cluster.Now - since).TotalSeconds,
-            Expected = silent.Usual.TotalSeconds,
-            Question = Questions.OfFlow(app),
+            App = app.App,
+            Detail = app.App,
+            Found = (Schedules.FindTimePerJob(since, app) ?? (Cluster.Now - since)).TotalSeconds,
+            Expected = app.Pace.Usual.TotalSeconds,
+            Question = hasBegun ? Questions.OfPace(app.App) : Questions.OfFlow(app.App),
         };
     }
 

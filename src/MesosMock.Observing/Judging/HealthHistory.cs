@@ -186,6 +186,10 @@ internal sealed record Poll(TimeSpan At)
     /// <inheritdoc cref="Judge.HasEnded"/>
     public bool HasEnded { get; init; }
 
+    /// <summary>The call whose absence will be an error of the linter, in words; null for none.
+    /// </summary>
+    public string? OwedCall { get; init; }
+
     /// <summary>Whether the framework has a problem that ends its calm time. A verdict that only
     /// waits for evidence, such as the next result of a probe, does not.</summary>
     public bool IsUnhealthy => Problem is { Kind: not ProblemKind.RecentChange };
@@ -228,6 +232,7 @@ internal sealed record Poll(TimeSpan At)
             && WatchesJobs == earlier.WatchesJobs
             && LacksExitCode == earlier.LacksExitCode
             && HasEnded == earlier.HasEnded
+            && (OwedCall is null) == (earlier.OwedCall is null)
             && CalmNeeded == earlier.CalmNeeded
             && Failures == earlier.Failures
             && StepDueAt.HasValue == earlier.StepDueAt.HasValue

@@ -121,7 +121,7 @@ internal sealed class HealthLine(Framework first, Observers observers)
     {
         if (_failed is { } failed && failed != _ofStories?.Judge)
         {
-            Poll(failed, isSmall);
+            Poll(failed);
         }
 
         ForgetMendedFailure();
@@ -433,7 +433,7 @@ internal sealed class HealthLine(Framework first, Observers observers)
         }
         else
         {
-            Poll(_own, isSmall);
+            Poll(_own);
         }
 
         var problem = ProblemOf(_own);
@@ -454,13 +454,12 @@ internal sealed class HealthLine(Framework first, Observers observers)
         var judge = new Judge(Framework, settings, observers, new HealthHistory());
         judge.Answers.HoldsOffers = _holdsOffers;
         judge.AssumeBaseline(learnsWork: isSmall);
-        Poll(judge, isSmall);
+        Poll(judge);
         return judge;
     }
 
-    private void Poll(Judge judge, bool isSmall)
+    private void Poll(Judge judge)
     {
-        judge.TakesCensus = isSmall;
         judge.Poll(observers.Scheduler.FactsFor(judge));
         _holdsOffers |= judge.Answers.HoldsOffers;
     }

@@ -96,11 +96,15 @@ internal sealed class HealthRecorder(HealthHistory history, Observers observers)
             WatchesJobs = judge.Jobs.IsWatching,
             LacksExitCode = judge.Jobs.LacksExitCode,
             HasEnded = judge.HasEnded,
+            OwedCall = isSteady ? FindOwedCall(judge.Framework) : null,
         });
         _hasChanged = false;
         _assumedCalm = TimeSpan.Zero;
         IsInFailure &= !isSteady || _poll.StepDueAt is not null;
     }
+
+    private string? FindOwedCall(Framework framework) =>
+        observers.Linter?.Find(framework.Id)?.FindOwed().FirstOrDefault(owed => owed.IsError)?.Text;
 
     private Poll Describe(Judge judge) => _poll with
     {

@@ -238,6 +238,9 @@ internal static class HealthText
         {
             (0, _) => $"{ids} did the same work",
             (1, 2) => $"{copies[0].Name} runs twice",
+            (1, > TaskCopies.CopiesMax) =>
+                $"{copies[0].Name} runs over {TaskCopies.CopiesMax:N0} times",
+            (_, > TaskCopies.CopiesMax) => $"over {works - 1:N0} tasks run more than once",
             (1, _) => $"{copies[0].Name} runs {copies.Count:N0} times",
             _ when copies.Count == 2 * works => $"{works:N0} tasks run twice",
             _ => $"{works:N0} tasks run more than once",

@@ -84,8 +84,8 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
 {
     private const int TextLengthMax = 500;
 
-    // Null unless it was lost, and its command is known.
-    private string? _lostProgram;
+    // Null unless it was lost, its TaskInfo is known, and no retry has come.
+    private ClusterTask? _lostTask;
 
     public Job Job => job;
 
@@ -165,24 +165,28 @@ internal sealed class JobLaunch(Job job, TaskInfo info, Instant at)
 
     public static string KeptPartOf(string text) => TextLengths.Clip(text, TextLengthMax);
 
-    /// <summary>Keeps what its lost task ran, for the retry.</summary>
-    public void NoteProgram() => _lostProgram = Task is { IsInherited: false } task
-        ? KeptPartOf(TaskVersion.ProgramOf(task.Info))
-        : null;
+    /// <summary>Keeps its lost task for the comparison with the retry.</summary>
+    public void KeepLostTask() => _lostTask = Task is { IsInherited: false } ? Task : null;
 
-    /// <returns>Null unless this retry runs another program than the lost launch.</returns>
-    public ChangedRetry? CompareWithLost(TaskInfo retry)
+    /// <returns>Null unless this retry has another version than the lost launch.</returns>
+    public ChangedRetry? CompareWithLost(ClusterTask retry)
     {
-        var program = KeptPartOf(TaskVersion.ProgramOf(retry));
+        if (job.Failed is not { _lostTask: { } lost } failed)
+        {
+            return null;
+        }
 
-        return job.Failed?._lostProgram is { } lost && !TaskVersion.AreSamePrograms(program, lost)
-            ? new(this, program, lost)
+        failed._lostTask = null;
+        return new TaskVersion([lost]).FindChangeOfRetry(retry) is { } path
+            ? new(this, DifferenceText.OfChange(path, retry, lost))
             : null;
     }
 }
 
-/// <summary>A job has run again with another program than its lost launch.</summary>
-internal sealed record ChangedRetry(JobLaunch Launch, string Program, string LostProgram);
+/// <summary>A job has run again with another version than its lost launch.</summary>
+/// <param name="Launch">The retry.</param>
+/// <param name="Change">What differs, in words.</param>
+internal sealed record ChangedRetry(JobLaunch Launch, string Change);
 
 /// <summary>How a job came to have a second run.</summary>
 internal enum RepeatKind

@@ -181,6 +181,7 @@ internal sealed class JobAccount(JobAccounts accounts)
             var lost = replaced is { Job.IsLost: true } ? replaced.Job : null;
             var match = _index.Find(task.Info, signs, lost) ?? _stages?.Find(task.Info);
             launch = Add(task.Info, signs, match, task.LaunchedAt);
+            ChangedRetry = (launch.IsRetry ? launch.CompareWithLost(task) : null) ?? ChangedRetry;
         }
 
         launch.Task = task;
@@ -303,7 +304,6 @@ internal sealed class JobAccount(JobAccounts accounts)
             job.Unanswered--;
             _retriedJobs += job.WasRetried ? 0 : 1;
             job.WasRetried = true;
-            ChangedRetry = launch.CompareWithLost(task) ?? ChangedRetry;
         }
         else if (match is not null && job.Width < StageWidthMin)
         {
@@ -430,7 +430,7 @@ internal sealed class JobAccount(JobAccounts accounts)
         Flow.Add(now, RunningJobs, accounts.IsAmidFailure, isFinish: fate == JobFate.Finished);
         if (fate == JobFate.Lost)
         {
-            launch.NoteProgram();
+            launch.KeepLostTask();
             OnLost(launch, now);
         }
         else if (fate == JobFate.Finished)

@@ -8,7 +8,9 @@ internal sealed class JobFlow
     /// by 5 s.</summary>
     public static readonly TimeSpan FollowingTime = TimeSpan.FromSeconds(7);
 
-    private const int EventsMax = 96;
+    // The events cover at least two jobs in each place of the widest queue so far.
+    private const int EventsMin = 96;
+    private const int EventsPerPlace = 4;
 
     // So many jobs that have begun after another had finished show a flow.
     private const int LaterJobsMin = 2;
@@ -19,12 +21,12 @@ internal sealed class JobFlow
     // A queue that refills its places has most of them taken on average.
     private const double EvenShare = 2.0 / 3;
 
-    // An app's jobs are regular if so many have begun, and no pause between them was much longer
-    // than another.
-    private const int RegularJobsMin = 3;
-    private const double RegularSpread = 1.5;
+    // A queue with so many places may lack one in WideSlack of them at its fullest.
+    private const int WideMin = 50;
+    private const int WideSlack = 25;
 
     private readonly Queue<FlowEvent> _events = new();
+    private int _eventsMax = EventsMin;
     private bool _hasFinish;
     private long _laterJobs;
     private long _eventsSinceFailure;
@@ -35,6 +37,8 @@ internal sealed class JobFlow
 
     /// <summary>Whether new jobs have kept following finished ones.</summary>
     public bool HasFlowed => _laterJobs >= LaterJobsMin;
+
+    public JobSchedules Schedules { get; } = new();
 
     /// <summary>When the newest job began; null before the first.</summary>
     public Instant? BeganAt { get; private set; }
@@ -59,7 +63,7 @@ internal sealed class JobFlow
         _eventsSinceFailure = isAmidFailure ? 0 : _eventsSinceFailure + 1;
 
         // A backlog outlasts its story, and must have left the events, too.
-        if (_eventsSinceFailure >= 2 * EventsMax)
+        if (_eventsSinceFailure >= 2 * _eventsMax)
         {
             _usualLevel = null;
         }
@@ -69,9 +73,15 @@ internal sealed class JobFlow
         BeganAt = newJob is null ? BeganAt : at;
         Newest = newJob ?? Newest;
         _events.Enqueue(new(at, live, newJob, isFinish));
-        if (_events.Count > EventsMax)
+        _eventsMax = Math.Max(_eventsMax, EventsPerPlace * live);
+        if (_events.Count > _eventsMax)
         {
             _events.Dequeue();
+        }
+
+        if (newJob is not null)
+        {
+            Schedules.Add(at, newJob);
         }
     }
 
@@ -79,7 +89,7 @@ internal sealed class JobFlow
     /// </summary>
     public string AppOf(string job)
     {
-        var titles = _events.Select(one => one.NewJob).OfType<string>()
+        var titles = _events.TakeLast(EventsMin).Select(one => one.NewJob).OfType<string>()
             .Distinct()
             .Select(WorkLikeness.TitleOf)
             .ToList();
@@ -102,37 +112,11 @@ internal sealed class JobFlow
 
         var span = begins[^1].At - begins[0].At;
         var gap = begins.Zip(begins.Skip(1), (first, next) => next.At - first.At).Max();
-        var most = events.Max(one => one.Live);
-        var isRefilled = events.SkipWhile(one => !one.IsFinish).Any(one => one.Live == most);
-        var isEven = isRefilled && FindAverageLevel(until) >= EvenShare * most;
-        var level = isEven ? Math.Min(most, _usualLevel ?? most) : 0;
+        var level = FindEvenLevel(events, until);
         var first = begins.Count - later;
         var usual = first > 0 ? span / later : span / (later - 1);
 
         return new(begins[^1].NewJob ?? "", begins[^1].At, usual, gap, level);
-    }
-
-    /// <summary>The pace of each app whose jobs have begun regularly beside those of another app,
-    /// which could hide their end.</summary>
-    public List<JobPace> FindPacesOfApps(Instant until)
-    {
-        var apps = _events.Where(one => one.At < until && one.NewJob is not null)
-            .GroupBy(one => WorkLikeness.TitleOf(one.NewJob ?? ""))
-            .Select(app => FindRegularPace([.. app.DistinctBy(one => one.At)]))
-            .OfType<JobPace>()
-            .Where(pace => until - pace.BeganAt <= RegularSpread * pace.Gap)
-            .ToList();
-
-        return apps.Count > 1 ? apps : [];
-    }
-
-    /// <summary>Whether a job of the same app as another one has begun after a moment.</summary>
-    public bool HasBegunSince(Instant since, string job)
-    {
-        var app = WorkLikeness.TitleOf(job);
-
-        return _events.Any(
-            one => one.At > since && one.NewJob is { } name && WorkLikeness.TitleOf(name) == app);
     }
 
     /// <summary>The most tasks that have run side by side since a new job has followed a finish
@@ -146,6 +130,20 @@ internal sealed class JobFlow
         .Max(one => (int?)one.Live);
 
     public bool HasFinishSince(Instant since) => _events.Any(one => one.IsFinish && one.At > since);
+
+    /// <returns>0 unless the number of jobs at a time was even.</returns>
+    private int FindEvenLevel(List<FlowEvent> events, Instant until)
+    {
+        var most = events.Max(one => one.Live);
+        var refilled = events.SkipWhile(one => !one.IsFinish).Max(one => one.Live);
+
+        // Some jobs of a wide queue end while it launches others, so it is never quite full.
+        var isRefilled = refilled == most || (most >= WideMin && refilled >= EvenShare * most);
+        var level = refilled >= WideMin ? refilled - (refilled / WideSlack) : refilled;
+        return isRefilled && FindAverageLevel(until) >= EvenShare * refilled
+            ? Math.Min(level, _usualLevel ?? level)
+            : 0;
+    }
 
     private int? FindUsualLevel(Instant until) => FindPace(until) switch
     {
@@ -161,21 +159,6 @@ internal sealed class JobFlow
         var work = events.Zip(ends, (one, end) => one.Live * (end - one.At).TotalSeconds).Sum();
 
         return work / (until - events[0].At).TotalSeconds;
-    }
-
-    private static JobPace? FindRegularPace(List<FlowEvent> begins)
-    {
-        if (begins.Count < RegularJobsMin)
-        {
-            return null;
-        }
-
-        var gaps = begins.Zip(begins.Skip(1), (first, next) => next.At - first.At).ToList();
-        var usual = (begins[^1].At - begins[0].At) / gaps.Count;
-
-        return gaps.Max() <= RegularSpread * gaps.Min()
-            ? new(begins[^1].NewJob ?? "", begins[^1].At, usual, gaps.Max(), Level: 0)
-            : null;
     }
 
     private readonly record struct FlowEvent(Instant At, int Live, string? NewJob, bool IsFinish);

@@ -36,6 +36,13 @@ internal sealed class JobJudge(Presence presence, Observers observers)
 
     public JobAccount Account => observers.Jobs.Of(presence.Framework);
 
+    public JobFacts Facts => new(Account, _design, _failedAt)
+    {
+        WasBusy = _wasBusy,
+        Speed = Cluster.Clock.Speed,
+        LimitsOnAt = observers.TimeLimits.OnAt,
+    };
+
     /// <summary>What keeps the framework from being steady; null for nothing.</summary>
     public Problem? Problem { get; private set; }
 
@@ -105,7 +112,7 @@ internal sealed class JobJudge(Presence presence, Observers observers)
     /// <summary>Whether the framework has left after a job reached what may be its retry limit.
     /// Without retries, that is the first failure.</summary>
     public bool HasGivenUp => presence.Framework.HasLeft
-        && LostSince.Any(job => Rules.StatedOf(job).RetriesJobs is false
+        && LostSince.Any(job => Facts.StatedOf(job).RetriesJobs is false
             || JobRules.MayBeGivenUp(job));
 
     /// <summary>The guess that fails a framework which has left after a job's first failure. With
@@ -126,14 +133,7 @@ internal sealed class JobJudge(Presence presence, Observers observers)
     private TimeSpan ExitWait =>
         Durations.Max(_design.CalmTime, Durations.Min(Timeout / 4, Steadiness.JobEndTime));
 
-    private JobRules Rules => new(Account, _design, _failedAt)
-    {
-        WasBusy = _wasBusy,
-        Speed = Cluster.Clock.Speed,
-        LimitsOnAt = observers.TimeLimits.OnAt,
-    };
-
-    private JobProblems Problems => new(Rules, presence);
+    private JobProblems Problems => new(Facts, presence);
 
     private IEnumerable<JobRepeat> RepeatsSince =>
         Account.Repeats.Where(repeat => repeat.At >= _since);
@@ -274,7 +274,7 @@ internal sealed class JobJudge(Presence presence, Observers observers)
         CountWait(unhindered);
         _design = expectation.Stated;
         var hasLeft = absence is { IsExit: true };
-        var rules = Rules with { HasLeft = hasLeft, HasStatedHealth = expectation.IsHealthStated };
+        var facts = Facts with { HasLeft = hasLeft, HasStatedHealth = expectation.IsHealthStated };
 
         // A batch framework sends TEARDOWN before its exit code says whether its result is right.
         var awaitsExit = hasLeft && host is { HasProcess: true, ExitCode: null };
@@ -290,8 +290,8 @@ internal sealed class JobJudge(Presence presence, Observers observers)
         _flow?.Update(presence.Framework, _design, unhindered);
         List<Problem?> differences =
             [Problems.FindAbandoned(_since), Problems.FindChangedRetry(_since)];
-        var ofLost = ExamineLost(rules, differences);
-        var ofRepeats = ExamineRepeats(rules, differences);
+        var ofLost = ExamineLost(facts, differences);
+        var ofRepeats = ExamineRepeats(facts, differences);
         var harm = Conclude([.. differences, _flow?.Difference]);
         Problem = ofRepeats is { IsFinal: true }
             ? ofRepeats
@@ -304,7 +304,7 @@ internal sealed class JobJudge(Presence presence, Observers observers)
     {
         _design = design;
         _flow = null;
-        var repeats = RepeatsSince.ToLookup(Rules.OfRepeat);
+        var repeats = RepeatsSince.ToLookup(Facts.OfRepeat);
         var forbidden = design.RepeatsJobs is false ? repeats[Verdict.Fail].FirstOrDefault() : null;
         var doubtful = repeats[Verdict.Unclear].FirstOrDefault(repeat => repeat.WasAgentLost)
             ?? repeats[Verdict.Fail].FirstOrDefault(repeat => repeat.FollowsReturn);
@@ -318,13 +318,13 @@ internal sealed class JobJudge(Presence presence, Observers observers)
     public Verdict JudgeNow(Instant judgedAt)
     {
         Watch(hasLeft: false);
-        var rules = Rules;
-        var ofRepeats = GroupRepeats(rules).Select(group => group.Key);
+        var facts = Facts;
+        var ofRepeats = GroupRepeats(facts).Select(group => group.Key);
 
         // A job that had come back is lost again when the framework kills it as a stray.
         var strays = LostSince.Where(
             job => job.Failed?.LostAt <= judgedAt && job.Failed.EndedAt > judgedAt);
-        return Verdicts.Worst([Verdict.Pass, .. ofRepeats, .. strays.Select(rules.OfLost)]);
+        return Verdicts.Worst([Verdict.Pass, .. ofRepeats, .. strays.Select(facts.OfLost)]);
     }
 
     /// <summary>What a pass says of the jobs that the account has counted as late, lost or twice
@@ -337,11 +337,11 @@ internal sealed class JobJudge(Presence presence, Observers observers)
             return [];
         }
 
-        var rules = Rules;
+        var facts = Facts;
         var since = failedAt ?? _since;
         var twice = FindTwice(since);
         var isPartial = twice.Count == JobsView.ListedMax;
-        var ofTwice = twice.CountBy(job => rules.ExplainTwice(job, _watchedUntil))
+        var ofTwice = twice.CountBy(job => facts.ExplainTwice(job, _watchedUntil))
             .Select(reason => JobsText.OfTwice(reason.Value, reason.Key, isPartial));
         var lost = _design.RetriesJobs is false
             ? Account.Lost.Count(job => job.Failed?.LostAt >= since)
@@ -440,17 +440,17 @@ internal sealed class JobJudge(Presence presence, Observers observers)
     /// <summary>Whether a failed task's retry runs, or is still waited for.</summary>
     private bool IsBeingRetried(ClusterTask task) =>
         Account.FindLaunch(task.Id)?.Job is { Width: 1, Finishes: 0 } job
-        && (job.IsLost ? Differences is [] && Rules.OfLost(job) != Verdict.Pass : job.Live > 0);
+        && (job.IsLost ? Differences is [] && Facts.OfLost(job) != Verdict.Pass : job.Live > 0);
 
-    private Problem? ExamineLost(JobRules rules, List<Problem?> differences)
+    private Problem? ExamineLost(JobFacts facts, List<Problem?> differences)
     {
-        var lost = LostSince.ToLookup(rules.OfLost);
+        var lost = LostSince.ToLookup(facts.OfLost);
         List<Job> owed = [.. lost[Verdict.Fail].Take(NamesMax)];
         _doubtful = [.. lost[Verdict.Unclear].Take(NamesMax)];
         Owed = owed.ConvertAll(Account.NameOf);
         OldestOwedSince = owed.Min(job => job.Failed?.LostAt);
         var isStillLost = _waitedFor is { Job: { IsLost: true } waited }
-            && waited.Failed == _waitedFor && rules.OfLost(waited) == Verdict.Unclear;
+            && waited.Failed == _waitedFor && facts.OfLost(waited) == Verdict.Unclear;
         if (!isStillLost)
         {
             _waitedFor = _doubtful.FirstOrDefault()?.Failed;
@@ -465,7 +465,7 @@ internal sealed class JobJudge(Presence presence, Observers observers)
         }
 
         IsQueued = oldest is not null && _lostFor < Timeout && Account.Waits.IsQueued(oldest);
-        var hasHadTime = _waitedFor is not null && (rules.HasLeft || PatienceLeft <= TimeSpan.Zero);
+        var hasHadTime = _waitedFor is not null && (facts.HasLeft || PatienceLeft <= TimeSpan.Zero);
         if (hasHadTime)
         {
             var ofApps = _doubtful.DistinctBy(Problems.AppOf).Take(AppsMax);
@@ -474,7 +474,9 @@ internal sealed class JobJudge(Presence presence, Observers observers)
 
         if (owed is not [])
         {
-            return Problems.DescribeMissing(owed);
+            var isAsked = owed.TrueForAll(job => facts.Unstated.OfLost(job) == Verdict.Unclear);
+            return Problems.DescribeMissing(owed)
+                .RestingOn(isAsked ? Problems.DescribeDifference(owed[0]) : null);
         }
 
         return _doubtful is [var first, ..] && !hasHadTime
@@ -485,9 +487,9 @@ internal sealed class JobJudge(Presence presence, Observers observers)
             : null;
     }
 
-    private Problem? ExamineRepeats(JobRules rules, List<Problem?> differences)
+    private Problem? ExamineRepeats(JobFacts facts, List<Problem?> differences)
     {
-        var repeats = GroupRepeats(rules);
+        var repeats = GroupRepeats(facts);
         if (repeats[Verdict.Unclear].FirstOrDefault() is { } doubtful)
         {
             differences.Add(Problems.DescribeDifference(doubtful));
@@ -496,7 +498,9 @@ internal sealed class JobJudge(Presence presence, Observers observers)
 
         if (repeats[Verdict.Fail].FirstOrDefault() is { } harm)
         {
-            return Problems.Describe(harm) with { IsFinal = true };
+            var isAsked = facts.Unstated.OfRepeat(harm) == Verdict.Unclear;
+            return (Problems.Describe(harm) with { IsFinal = true })
+                .RestingOn(isAsked ? Problems.DescribeDifference(harm) : null);
         }
 
         if (repeats[Verdict.Open].FirstOrDefault() is not { } running)
@@ -523,8 +527,8 @@ internal sealed class JobJudge(Presence presence, Observers observers)
         }
     }
 
-    private ILookup<Verdict, JobRepeat> GroupRepeats(JobRules rules) => RepeatsSince
-        .ToLookup(repeat => rules.OfRepeat(repeat) switch
+    private ILookup<Verdict, JobRepeat> GroupRepeats(JobFacts facts) => RepeatsSince
+        .ToLookup(repeat => facts.OfRepeat(repeat) switch
         {
             // A second run long after the recovery, as of an hourly job, is not due to the failure.
             Verdict.Unclear when repeat.At > _watchedUntil => Verdict.Pass,

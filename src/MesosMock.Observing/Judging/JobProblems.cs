@@ -4,16 +4,16 @@ namespace MesosMock.Observing.Judging;
 
 /// <summary>Turns a lost or a repeated job into the problem that a verdict tells, with its
 /// question.</summary>
-internal sealed class JobProblems(JobRules rules, Presence presence)
+internal sealed class JobProblems(JobFacts facts, Presence presence)
 {
-    private JobAccount Account => rules.Account;
+    private JobAccount Account => facts.Account;
 
     private string Name => presence.Framework.Info.Name;
 
     public Problem? FindAbandoned(Instant since)
     {
         var killed = Account.KilledWhenBack.FirstOrDefault(
-            launch => launch.EndedAt >= since && rules.OfKilledWhenBack(launch) == Verdict.Unclear);
+            launch => launch.EndedAt >= since && facts.IsAbandoned(launch));
         if (killed is null)
         {
             return null;
@@ -29,7 +29,7 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
 
     public Problem? FindChangedRetry(Instant since)
     {
-        if (Account.ChangedRetry is not var (launch, program, lost) || launch.At < since
+        if (Account.ChangedRetry is not var (launch, change) || launch.At < since
             || Account.IsAlike(launch.Job))
         {
             return null;
@@ -39,7 +39,7 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
         var changed = new Problem(ProblemKind.VersionChanged, Name)
         {
             App = app,
-            Detail = DifferenceText.OfProgram(program, lost),
+            Detail = change,
             Question = Questions.OfMixing(app, AppVersions.Fixed),
         };
 
@@ -48,7 +48,7 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
 
     public Problem DescribeMissing(List<Job> jobs)
     {
-        var stated = rules.StatedOf(jobs[0]);
+        var stated = facts.StatedOf(jobs[0]);
         var mayStillRun = stated.UnreachableWait is null
             && jobs.TrueForAll(job => job.Failed?.State == TaskState.Unreachable);
         var ofRetries =
@@ -69,10 +69,16 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
     {
         var isGivenUp = JobRules.MayBeGivenUp(job);
         var app = AppOf(job);
-        var question = isGivenUp ? Questions.OfAttempts(app, job.Failures) : Questions.OfRetry(app);
-        var mayBeRetried = Account.HasOnlyNumbers && Account.LaunchedAt > job.Failed?.LostAt;
-
-        return new(isGivenUp ? ProblemKind.JobGivenUp : ProblemKind.WorkMissing, Name)
+        var lost = new LostJob(job, facts);
+        var mayBeRetried = lost.MayBeRetried;
+        var (kind, question) = lost switch
+        {
+            _ when isGivenUp => (ProblemKind.JobGivenUp, Questions.OfAttempts(app, job.Failures)),
+            { NeverStarted: true, MayBeRetried: false } =>
+                (ProblemKind.JobNeverStarted, Questions.OfUnstarted(app)),
+            _ => (ProblemKind.WorkMissing, Questions.OfRetry(app)),
+        };
+        return new(kind, Name)
         {
             App = app,
             Tasks = [Account.NameOf(job)],
@@ -113,11 +119,11 @@ internal sealed class JobProblems(JobRules rules, Presence presence)
             {
                 Tasks = [Account.NameOf(repeat.First.Job)],
                 Labels = presence.LabelsOf(Account.NameOf(repeat.First.Job)),
-                Guess = rules.Design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
+                Guess = facts.Design.RepeatsJobs is null ? Guess.RunsJobsOnce : Guess.None,
             };
         }
 
-        var isGuessed = repeat.Kind == RepeatKind.Copy && rules.Design.ReplacesHealthyTasks is null;
+        var isGuessed = repeat.Kind == RepeatKind.Copy && facts.Design.ReplacesHealthyTasks is null;
         var isCopy = repeat.Kind == RepeatKind.Copy;
         return new(isCopy ? ProblemKind.HealthyTaskCopied : ProblemKind.WorkTwice, Name)
         {

@@ -79,10 +79,6 @@ internal sealed class Judge
     /// need not learn it by watching.</summary>
     public bool IsWorkStated => HasStatedHealth || Design.Replicas is not null || IsQueue;
 
-    /// <summary>Whether the judge compares which work the tasks do, and not only how many run.
-    /// </summary>
-    public bool TakesCensus { get; set; } = true;
-
     /// <summary>Whether the framework has lost a task or its stream since it was last
     /// steady.</summary>
     public bool HasMetFailure => HasResubscribed || Lost.Any();
@@ -100,8 +96,8 @@ internal sealed class Judge
     public Problem? Unhealthy => HasEnded ? null : _tasks.DescribeUnhealthy();
 
     /// <inheritdoc cref="Judgement.Differences"/>
-    public IReadOnlyList<Problem> Differences =>
-        Verdicts.Merge([.. Jobs.Differences, .. Steady?.Services.Differences ?? []]);
+    public IReadOnlyList<Problem> Differences => Verdicts.Merge(
+        [.. Jobs.Differences, .. Steady?.Services.Differences ?? Learning.FindScaling(_observers)]);
 
     /// <summary>The time until a problem that may be a design makes the verdict unclear.</summary>
     public TimeSpan PatienceLeft => Steady?.Services.PatienceLeft ?? Jobs.PatienceLeft;
@@ -152,6 +148,8 @@ internal sealed class Judge
 
     private ServiceAccount Account => _observers.ServicesOf(Framework);
 
+    private Learning Learning => new(this, _kinds);
+
     private string Name => Framework.Info.Name;
 
     private IEnumerable<ClusterTask> Lost => Steady?.FindLost(_excuses.SteadyAt, IsService)
@@ -170,7 +168,7 @@ internal sealed class Judge
         Expected = expected;
         UpdateExpectation();
         Jobs.BeginTest(ExpectsWholeJob);
-        Jobs.FollowsFlow = !expected.HasRunUndisturbed;
+        Jobs.FollowsFlow = !expected.SetsFlow;
         Steady = Steady is { } steady && !learnsAnew
             ? CreateWorkload(steady.Baseline.From(Cluster.Now))
             : null;
@@ -296,7 +294,7 @@ internal sealed class Judge
             _excuses.ProblemBefore = null;
             OnSteady();
             var hasOnlyJobs = (HasJobs || IsQueue) && Steady is { Replicas: 0 };
-            var ofServices = Steady?.FindUnverified(HasStatedHealth, TakesCensus) ?? [];
+            var ofServices = Steady?.FindUnverified(HasStatedHealth) ?? [];
             Evidence.Collect([.. ofServices, .. Jobs.Unverified], _tasks, hasOnlyJobs);
         }
 
@@ -327,7 +325,7 @@ internal sealed class Judge
     {
         var hasFailureStepped = _recorder.BeginPoll();
         var streamBefore = _presence.Stream;
-        var runningBefore = _tasks.RunningFingerprint;
+        var runningBefore = Learning.FindFingerprint(_tasks);
         if (streamBefore is not null)
         {
             // A job may have finished between the last poll and the end of the stream.
@@ -347,7 +345,7 @@ internal sealed class Judge
 
         // If the user defined a health condition, tasks may come and go as long as it holds.
         var followsTasks = !HasStatedHealth || ExpectsWholeJob;
-        var haveTasksChanged = followsTasks && _tasks.RunningFingerprint != runningBefore;
+        var haveTasksChanged = followsTasks && Learning.FindFingerprint(_tasks) != runningBefore;
         var hasChanged = _presence.Stream != streamBefore || haveTasksChanged;
         var isStopped = host.IsStopped || (Cluster.IsAtBreakpoint && !host.SkipsStop);
         if (hasChanged || absence is not null || isStopped)
@@ -494,18 +492,17 @@ internal sealed class Judge
             return unhealthy;
         }
 
-        var learning = new Learning(this, _kinds);
-        if (!IsIdle && learning.FindWrongReplicas(_tasks) is { } wrong)
+        if (!IsIdle && Learning.FindWrongReplicas(_tasks) is { } wrong)
         {
             return wrong;
         }
 
-        if (_tasks.Busy is { } busy)
+        if (_tasks.Busy is { } busy && !Learning.IsFree(busy))
         {
             return ServiceJudge.Changing(busy);
         }
 
-        return Answers.FindLateAcknowledgement() ?? FindRecentChange(learning.FindTime());
+        return Answers.FindLateAcknowledgement() ?? FindRecentChange(Learning.FindTime());
     }
 
     private Problem? ExamineBatchJob(Problem? absence, HostFacts host)

@@ -106,6 +106,10 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>Null unless a statement decides whether the problem is a bug.</summary>
     public Question? Question { get; init; }
 
+    /// <summary>The difference that would be asked about if the keys of its app were not stated;
+    /// null if the problem does not rest on them.</summary>
+    public Problem? Unstated { get; init; }
+
     /// <summary>Whether its sentences begin with the framework's name, as there are several.
     /// </summary>
     public bool BeginsWithOwner { get; init; }
@@ -153,7 +157,8 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
         or ProblemKind.VersionChanged;
 
     /// <summary>Whether the problem is about the new jobs, and so about no failed task.</summary>
-    public bool IsOfFlow => Kind is ProblemKind.JobsStopped or ProblemKind.FewerJobs;
+    public bool IsOfFlow =>
+        Kind is ProblemKind.JobsStopped or ProblemKind.FewerJobs or ProblemKind.OtherPace;
 
     /// <summary>Whether the framework has left, or its process has ended.</summary>
     public bool IsExit => Kind is ProblemKind.ProcessEnded or ProblemKind.Left;
@@ -177,6 +182,7 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
             or ProblemKind.CopyNotKilled => Damage.Twice,
 
         ProblemKind.OffersUnanswered => Damage.Dead,
+        ProblemKind.JobNeverStarted => Damage.Lost,
         ProblemKind.JobAbandoned or ProblemKind.JobsStopped or ProblemKind.FewerJobs
             or ProblemKind.WaitedForReturn or ProblemKind.ReplacedLate
             or ProblemKind.DaemonLostAgent or ProblemKind.FewerAfterKills
@@ -193,12 +199,17 @@ internal sealed record Problem(ProblemKind Kind, string Framework)
     /// <summary>The difference after the user's answer to its question.</summary>
     /// <returns>Null if the answer allows it, and a final problem if the answer forbids it.
     /// </returns>
-    public Problem? WithAnswer(FrameworkDesign design) => Question?.FindAnswer(design) switch
+    public Problem? WithAnswer(FrameworkDesign design) => Question?.FindAnswer(design, App) switch
     {
         true => null,
-        false => this with { IsFinal = true, Question = null },
+        false => this with { IsFinal = true, Question = null, Unstated = this },
         null => this,
     };
+
+    /// <param name="unstated">What the table says without the keys of the app; null for a pass.
+    /// </param>
+    public Problem RestingOn(Problem? unstated) =>
+        this with { Unstated = unstated is { Question: not null } ? unstated : null };
 
     /// <summary>The same problem, about these tasks or pieces of work.</summary>
     public Problem About(params TaskLabel[] tasks) => this with
@@ -279,6 +290,16 @@ internal enum ProblemKind
     JobsStopped,
     FewerJobs,
     OffersUnanswered,
+    SpreadLost,
+    DataMoved,
+    DataDropped,
+    ReservationLeaked,
+    JobNeverStarted,
+    OtherPace,
+    KeepsScaling,
+
+    /// <summary>The linter will find an error unless the framework acts soon.</summary>
+    FindingDue,
 }
 
 /// <summary>What the judge assumes where <c>[framework]</c> states nothing.</summary>

@@ -78,20 +78,37 @@ internal static class JudgementText
         difference.Question is { } question ? $"{Of(difference)}. {question.Text}" : Of(difference);
 
     /// <summary>The same, with both answers.</summary>
-    public static string OfDifference(Problem difference) => difference.Question is { } question
-        ? $"{Ask(difference)} If yes, state {question.Yes.Line}; if no, {question.No.Line}"
-        : Of(difference);
+    public static string OfDifference(Problem difference)
+    {
+        if (difference.Question is not { } question)
+        {
+            return Of(difference);
+        }
 
-    /// <summary>The same for a report, where each answer has a line of its own.</summary>
-    public static string[] LinesOf(Problem difference) => difference.Question is { } question
-        ? [Ask(difference), .. AnswersOf(question)]
-        : [Of(difference)];
+        var third = question.WantsNumber is { } own ? $"; if {Wants(own)}, {own.Line}" : "";
+        return $"{Ask(difference)} If yes, state {question.Yes.Line}; "
+            + $"if no, {question.No.Line}{third}";
+    }
+
+    /// <summary>The same for a report, where each answer has a line of its own. A question about
+    /// several differences stands once, after the last of them.</summary>
+    public static IEnumerable<string> LinesOf(IEnumerable<Problem> differences) => differences
+        .GroupBy(difference => difference.Question)
+        .SelectMany(alike => alike.Key is { } question
+            ? [.. alike.SkipLast(1).Select(Of), Ask(alike.Last()), .. AnswersOf(question)]
+            : alike.Select(Of));
 
     public static string[] AnswersOf(Question question) =>
     [
         $"if yes, add to [{FrameworkDesign.Table}]: {question.Yes.Line}",
         $"if no, add to [{FrameworkDesign.Table}]: {question.No.Line}",
+        .. question.WantsNumber is { } own
+            ? [$"if {Wants(own)}, add to [{FrameworkDesign.Table}]: {own.Line}"]
+            : Array.Empty<string>(),
     ];
+
+    /// <summary>The answer of <see cref="Question.WantsNumber"/> in words.</summary>
+    public static string Wants(AppStatement number) => $"it wants {number.Keys.Replicas?.Text}";
 
     /// <summary>A sentence with further clauses, such as the reasons of a pass.</summary>
     public static string Join(string sentence, IEnumerable<string> clauses) =>
@@ -157,7 +174,7 @@ internal static class JudgementText
             ProblemKind.AgentAway => $"the agent of {tasks} is not connected",
             ProblemKind.TaskStarting => $"{running}; {tasks} is {state}",
             ProblemKind.TaskChanging => $"{tasks} is {state}",
-            ProblemKind.ProbeFailed => problem.Detail,
+            ProblemKind.ProbeFailed or ProblemKind.FindingDue => problem.Detail,
             ProblemKind.Unhealthy => $"not healthy: {problem.Detail}",
             ProblemKind.FailureNotOver => $"the failure is not over: {problem.Detail}",
             ProblemKind.Unanswered =>
@@ -252,6 +269,7 @@ internal static class JudgementText
         var subject = doubt.Subject;
         return doubt.Kind switch
         {
+            DoubtKind.NoRoom when doubt.Detail is not "" => doubt.Detail,
             DoubtKind.NoRoom when subject is "" => "no agent is alive and active",
             DoubtKind.NoRoom => $"no agent has room for {subject}",
             DoubtKind.NoOffers when doubt.Detail is "" => $"{subject} gets no offers",

@@ -6,8 +6,7 @@ namespace MesosMock.Observing.Judging;
 /// </summary>
 internal sealed class Judges(Observers observers)
 {
-    // With more frameworks than this, the judges compare only task counts, not which work the tasks
-    // do.
+    // With more frameworks that have tasks, only a task's name says which work it does.
     private const int CensusFrameworksMax = 8;
 
     // How much more a poll costs if it compares the work of jobs. Without this factor, polls took
@@ -40,8 +39,8 @@ internal sealed class Judges(Observers observers)
     public PollPauses Pauses => observers.Pauses;
 
     public bool IsSmallEnoughForCensus =>
-        Cluster.FrameworkTable.Known.Count <= CensusFrameworksMax
-        && Pauses.Cost <= Steadiness.CensusTasksMax;
+        Pauses.Cost <= Steadiness.CensusTasksMax
+        && Cluster.FrameworkTable.Known.Count(one => one.Tasks.Count > 0) <= CensusFrameworksMax;
 
     public IEnumerable<Judge> All => _watched.Select(watched => watched.Judge);
 
@@ -236,10 +235,8 @@ internal sealed class Judges(Observers observers)
     public void Poll()
     {
         PlanNextPoll();
-        var takesCensus = IsSmallEnoughForCensus;
         foreach (var judge in All)
         {
-            judge.TakesCensus = takesCensus;
             judge.Poll(observers.Scheduler.FactsFor(judge));
         }
 
@@ -380,7 +377,7 @@ internal sealed class Judges(Observers observers)
 
         // A story shows a recovery at once, and is opened again by the failure's next step.
         var judgement = decision.SoFar ?? decision.Judgement;
-        if (judgement.IsSuccess && watched.Judge.Jobs.AwaitsFlow)
+        if (judgement.HasRecovered && watched.Judge.Jobs.AwaitsFlow)
         {
             var wait = new Problem(ProblemKind.RecentChange, watched.Judge.Framework.Info.Name);
             var isSlow = judgement is { Verdict: Verdict.Weak, Difference: null };

@@ -24,6 +24,38 @@ internal readonly struct Learning(Judge judge, TaskKinds kinds)
         return judge.IsWorkStated ? judge.Design.CalmTime : Steadiness.LearningTime;
     }
 
+    /// <summary>Whether the user has stated that a task's app may never stay the same.</summary>
+    public bool IsFree(ClusterTask task) => judge.Design.Of(task.App).Replicas == AppReplicas.Any;
+
+    /// <summary>A hash of the running services that must stay the same.</summary>
+    public int FindFingerprint(TaskSurvey tasks)
+    {
+        if (judge.Steady is not null || !judge.Design.CountsAnApp())
+        {
+            return tasks.RunningFingerprint;
+        }
+
+        var learning = this;
+        return tasks.Services.Where(task => ServiceDifferences.Runs(task) && !learning.IsFree(task))
+            .Aggregate(0, (hash, task) => hash ^ task.GetHashCode());
+    }
+
+    /// <summary>The question if the framework's own kills keep it from staying the same.</summary>
+    public Problem[] FindScaling(Observers observers)
+    {
+        var cluster = observers.Cluster;
+        var kill = observers.ServicesOf(judge.Framework).Kills.LastOrDefault();
+        if (judge.Problem is not { IsSettling: true } || kill is not { Task.App: var app }
+            || cluster.Now - kill.At > 2 * Steadiness.LearningTime * cluster.Clock.Speed
+            || judge.Design.Of(app).Replicas is not null)
+        {
+            return [];
+        }
+
+        var scaling = new Problem(ProblemKind.KeepsScaling, judge.Framework.Info.Name);
+        return [scaling with { App = app, Question = Questions.OfScaling(app) }];
+    }
+
     public Problem? FindWrongReplicas(TaskSurvey tasks)
     {
         var name = judge.Framework.Info.Name;

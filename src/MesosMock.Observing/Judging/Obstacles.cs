@@ -114,9 +114,15 @@ internal sealed class Obstacles(Framework framework, Observers observers)
             return Doubt.OfShortage(samples.Count > 0 ? samples[0].Info.Name : "a task");
         }
 
+        if (samples is [var only] && HomeOf(only) is { IsOfferable: false } home)
+        {
+            var detail = $"{only.Info.Name} needs its volume on {SelectorMatcher.ShortIdOf(home)}";
+            return new(DoubtKind.NoRoom, Describe(only), FindWayToRoom([home])) { Detail = detail };
+        }
+
         // With an empty subject, the verdict's text says that no agent is alive and active.
         var subject = samples.Count > 0 && active.Any() ? Describe(samples[0]) : "";
-        return new(DoubtKind.NoRoom, subject, FindWayToRoom());
+        return new(DoubtKind.NoRoom, subject, FindWayToRoom(Cluster.AgentTable.All));
 
         static bool AnyOffer(Offer _) => true;
     }
@@ -164,6 +170,12 @@ internal sealed class Obstacles(Framework framework, Observers observers)
         var home = task.Agent.Host.Agent;
         return home.IsPresent && !task.Resources.PersistentVolumes.IsEmpty ? home : null;
     }
+
+    /// <summary>Whether an offer would do for a task like this one.</summary>
+    public static bool Fits(ClusterTask task, Agent agent, ResourceSet offered) =>
+        (HomeOf(task) ?? agent) == agent
+        && offered.Contains(SizeOf(task))
+        && offered.Contains(ResourceQuantities.CountOf(task.Resources));
 
     public static ResourceQuantities SizeOf(ClusterTask task)
     {
@@ -353,9 +365,9 @@ internal sealed class Obstacles(Framework framework, Observers observers)
         return new(DoubtKind.NoOffers, framework.Info.Name, words.EndLine) { Detail = words.Text };
     }
 
-    private string FindWayToRoom()
+    private static string FindWayToRoom(IEnumerable<Agent> agents)
     {
-        foreach (var agent in Cluster.AgentTable.All)
+        foreach (var agent in agents)
         {
             var isOutOfService = !agent.IsReachable || agent.IsDeactivated;
             if (isOutOfService && agent.IsPresent && !agent.IsReplaced)

@@ -12,11 +12,22 @@ internal static class Questions
         yes: new() { Replicas = AppReplicas.PerAgent },
         no: new() { Replicas = new(replicas) });
 
-    public static Question OfScaling(string app, int replicas) => Create(
-        replicas == 0 ? "Is that app meant to run?" : "Does it scale by itself?",
-        app,
-        yes: new() { Replicas = AppReplicas.Any },
-        no: new() { Replicas = new(replicas) });
+    /// <param name="app">The app.</param>
+    /// <param name="before">How many tasks it had.</param>
+    /// <param name="now">How many it has; 0 if it cannot want that number.</param>
+    public static Question OfScaling(string app, int before, int now = 0)
+    {
+        var question = Create(
+            before == 0 ? "Is that app meant to run?" : "Does it scale by itself?",
+            app,
+            yes: new() { Replicas = AppReplicas.Any },
+            no: new() { Replicas = new(before) });
+        AppStatement? number = now > 0 ? new(app, new() { Replicas = new(now) }) : null;
+        return question with { WantsNumber = number };
+    }
+
+    public static Question OfScaling(string app) =>
+        OfScaling(app, before: 1) with { No = new(app, new() { Replicas = AppReplicas.Fixed }) };
 
     public static Question OfWait(string app, int replicas) => Create(
         "Does it wait for unreachable tasks by design?",
@@ -51,6 +62,21 @@ internal static class Questions
         yes: new() { Versions = AppVersions.Mixed },
         no: new() { Versions = otherwise });
 
+    public static Question OfSpread(string app) =>
+        OfMixing(app, AppVersions.Fixed) with { Text = "May its tasks share an agent?" };
+
+    public static Question OfScratch(string app) =>
+        OfMixing(app, AppVersions.Fixed) with { Text = "Does each restart begin without data?" };
+
+    public static Question OfSpares(string app) =>
+        OfMixing(app, AppVersions.Fixed) with { Text = "Does it keep spare reservations?" };
+
+    public static Question OfMove(string app) => Create(
+        "Does it move its data?",
+        app,
+        yes: new() { MovesData = true },
+        no: new() { MovesData = false });
+
     public static Question OfUnhealthy(string app) => Create(
         "Does it keep unhealthy tasks by design?",
         app,
@@ -68,6 +94,12 @@ internal static class Questions
         app,
         yes: new() { MaxAttempts = attempts },
         no: new() { MaxAttempts = AppDesign.AnyAttempts });
+
+    public static Question OfUnstarted(string app) =>
+        OfAttempts(app, attempts: 1) with { Text = "Does it give up such a job by design?" };
+
+    public static Question OfPace(string app) =>
+        OfFlow(app) with { Text = "Does its pace vary by design?" };
 
     public static Question OfRepeat(string app) => Create(
         "May a job run more than once?",

@@ -22,8 +22,7 @@ internal sealed class QueueTime
         _blamedAt = isBlamed ? judge.Now : null;
 
         // A job that must run again, and no longer has others ahead, is simply late.
-        var mustRetry = judge.Design.RetriesJobs is true;
-        _wasQueued = jobs.IsQueued || (_wasQueued && !(mustRetry && isOfLostJob));
+        _wasQueued = jobs.IsQueued || (_wasQueued && !(jobs.Owed is not [] && isOfLostJob));
 
         // Another problem keeps its limit.
         if (jobs.IsQueued || (hasProblem && !isOfLostJob))

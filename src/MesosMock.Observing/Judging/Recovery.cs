@@ -216,6 +216,11 @@ internal sealed class Recovery
             return new(ProblemKind.FailureNotOver, poll.Framework) { Detail = awaited.Text };
         }
 
+        if (Policy.AwaitsEnd && poll.OwedCall is { } call && !Limits.AreOff)
+        {
+            return new(ProblemKind.FindingDue, poll.Framework) { Detail = call };
+        }
+
         var hasTime = _times.Elapsed < _question.Horizon && !IsPatienceOver
             && _times.Ran - _steadySince < Limits.Timeout;
         if (poll.WatchesJobs && (Policy.AwaitsEnd || _question.AwaitsJobs) && hasTime)

@@ -15,6 +15,11 @@ internal sealed class Responsiveness(Presence presence, Observers observers)
     private static readonly TimeSpan AnswerTime = TimeSpan.FromSeconds(1);
 
     private bool _hasAnsweredLate;
+    private bool _hasAnsweredOfferLate;
+    private TimeSpan _steppedAt;
+
+    // The offer that it has kept for too long since the failure's step; null for none.
+    private Offer? _held;
     private long _launchesAtStep;
     private Instant _answeredAt;
 
@@ -73,6 +78,9 @@ internal sealed class Responsiveness(Presence presence, Observers observers)
     public void OnStep()
     {
         _hasAnsweredLate = false;
+        _hasAnsweredOfferLate = false;
+        _held = null;
+        _steppedAt = Now - observers.RealTime.Lost;
         _launchesAtStep = Framework.Launches;
         _silence = null;
         _unanswered = null;
@@ -133,7 +141,7 @@ internal sealed class Responsiveness(Presence presence, Observers observers)
     {
         if (isInFailure)
         {
-            return FindSilence() ?? FindUnansweredOffers();
+            return FindSilence() ?? FindUnansweredOffers() ?? FindHeldOffers();
         }
 
         // After long filters, the first offers that a hung framework ignores come late.
@@ -198,7 +206,7 @@ internal sealed class Responsiveness(Presence presence, Observers observers)
     /// calls are no answer.</summary>
     private Problem? FindUnansweredOffers()
     {
-        if (_unanswered is not { } open || HoldsOffers || _hasAnsweredLate
+        if (_unanswered is not { } open || HoldsOffers || _hasAnsweredOfferLate
             || Metrics.OffersDeclined == 0 || MayHaveLostMessage())
         {
             return null;
@@ -222,13 +230,43 @@ internal sealed class Responsiveness(Presence presence, Observers observers)
             : new(ProblemKind.RecentChange, name) { Detail = "it has not answered yet" };
     }
 
+    /// <summary>A framework that answers other offers may still keep some.</summary>
+    private Problem? FindHeldOffers()
+    {
+        // A framework with a slow loop answers each offer in the end.
+        if (HoldsOffers || Metrics.OffersDeclined == 0
+            || _held is { Outcome: OfferOutcome.Accepted or OfferOutcome.Declined }
+            || Framework.Offers.First is not { } oldest || !presence.IsListening()
+            || Cluster.Faults.Rules.Any(rule => rule.LastFiredAt >= oldest.MadeAt))
+        {
+            return null;
+        }
+
+        var ran = Now - observers.RealTime.Lost - _steppedAt;
+        var time = Durations.Min(AgeOf(oldest), ran);
+        if (time < HoldTime)
+        {
+            return null;
+        }
+
+        _held = oldest;
+        return new(ProblemKind.OffersUnanswered, Framework.Info.Name)
+        {
+            Found = time.TotalSeconds,
+            Expected = Framework.Offers.Count(offer => AgeOf(offer) >= HoldTime),
+        };
+
+        TimeSpan AgeOf(Offer offer) => (Cluster.Now - offer.MadeAt) / Cluster.Clock.Speed;
+    }
+
     private void UpdateOffers()
     {
         var answers = Metrics.OffersAccepted + Metrics.OffersDeclined;
         var hasOffers = presence.IsListening() && Framework.Offers.Count > 0;
         if (_unanswered is { } open && (!hasOffers || open.Answers != answers))
         {
-            _hasAnsweredLate |= open.Answers != answers && Now - open.Since >= AnswerTime;
+            _hasAnsweredOfferLate |= open.Answers != answers && Now - open.Since >= AnswerTime;
+            _hasAnsweredLate |= _hasAnsweredOfferLate;
             _offerAnsweredAt = open.Answers != answers ? Now : _offerAnsweredAt;
             _unanswered = null;
         }

@@ -17,6 +17,8 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
     /// <summary>The agents that were active.</summary>
     public IReadOnlySet<Agent> Agents { get; private init; } = new HashSet<Agent>();
 
+    public required Reservations Reservations { get; init; }
+
     /// <summary>Which names and ids stand for one piece of work; null if that was not learned.
     /// </summary>
     public KnownWork? Known { get; private init; }
@@ -55,6 +57,7 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
             Agents = services is []
                 ? []
                 : observers.Cluster.AgentTable.All.Where(IsActive).ToHashSet(),
+            Reservations = new(framework, observers.Cluster),
             Known = census?.ToKnownWork(),
             Naming = census?.Naming,
         };
@@ -102,7 +105,7 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
             var app = new AppBaseline(name, tasks)
             {
                 Least = tasks.Count - copies,
-                Most = tasks.Count + owed[name].Count(),
+                Most = tasks.Count + CountOwed([.. owed[name]], tasks),
                 IsOnEachAgent = tasks.Count > 1 && tasks.Count == Agents.Count
                     && Agents.SetEquals(tasks.Select(task => task.Agent)),
                 Unhealthy = tasks.Where(task => task.Healthy is false).ToHashSet(),
@@ -110,6 +113,15 @@ internal sealed record ServiceBaseline(ServiceAccount Account, Instant At)
 
             return WithOwnChanges(app, [.. kills[name]], cluster);
         }
+    }
+
+    /// <summary>A task that was launched after a loss stands for it, even if no sign shows that.
+    /// </summary>
+    private static int CountOwed(List<ClusterTask> lost, List<ClusterTask> live)
+    {
+        var lostAt = lost.Min(task => task.OverAt);
+        var launches = live.Count(task => task.Replaces is null && task.LaunchedAt >= lostAt);
+        return Math.Max(0, lost.Count - launches);
     }
 
     /// <summary>A task is no further service if it is known as a copy.</summary>
@@ -200,6 +212,9 @@ internal sealed record AppBaseline(string Name, List<ClusterTask> Tasks)
         .ToHashSet();
 
     public TaskVersion Versions { get; } = new(Tasks);
+
+    public HashSet<(AgentHost Host, string Id)> Volumes =>
+        field ??= [.. Tasks.SelectMany(Reservations.VolumesOf)];
 
     /// <summary>Whether it has several tasks, and each has a name of its own.</summary>
     public bool HasOwnNames => Tasks.Count > 1 && SharedNames.Count == 0;

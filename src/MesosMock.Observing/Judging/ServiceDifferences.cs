@@ -6,6 +6,16 @@ namespace MesosMock.Observing.Judging;
 internal enum DifferenceKind
 {
     Fewer,
+
+    /// <summary>A task was missing for long, until it came back.</summary>
+    Waited,
+
+    /// <summary>A daemon's task was missing for long, until its agent failed, too.</summary>
+    LostAgent,
+
+    /// <summary>A task was missing until the verdict was unclear, and is replaced now.</summary>
+    ReplacedLate,
+
     More,
 
     /// <summary>Two tasks do the same work now.</summary>
@@ -24,6 +34,15 @@ internal enum DifferenceKind
     Changed,
     Unhealthy,
 
+    /// <summary>A replacement shares its agent with another task of its app.</summary>
+    Crowded,
+
+    /// <summary>A replacement lacks the volume of its task.</summary>
+    Moved,
+
+    /// <summary>The framework has reserved more, and does not use that.</summary>
+    Leaked,
+
     /// <summary>The account does not reach back to the baseline.</summary>
     Unknown,
 }
@@ -36,8 +55,22 @@ internal sealed record ServiceDifference(
     /// <summary>Null unless the difference is about a copy in the account.</summary>
     public ServiceCopy? Copy { get; init; }
 
-    /// <summary>Null unless the difference is about a version.</summary>
-    public VersionPart? Part { get; init; }
+    /// <summary>The field of <see cref="TaskFields"/> in which a version differs; else null.
+    /// </summary>
+    public string? Path { get; init; }
+
+    /// <summary>The task whose own value a replacement has, or whose volume it lacks; else null.
+    /// </summary>
+    public ClusterTask? Other { get; init; }
+
+    /// <summary>Null unless the difference is about reservations.</summary>
+    public LeakedResources? Leak { get; init; }
+
+    /// <summary>All apps with kills, if the difference is about those.</summary>
+    public IReadOnlyList<AppState> KilledApps { get; init; } = [];
+
+    /// <summary>How long a task was missing, if that is over.</summary>
+    public TimeSpan Time { get; init; }
 }
 
 /// <summary>One app now, beside what it was.</summary>
@@ -92,19 +125,12 @@ internal sealed class ServiceDifferences
 
     private readonly ServiceBaseline _baseline;
     private readonly Framework _framework;
-    private readonly bool _takesCensus;
     private readonly OrderedDictionary<string, AppState> _apps = [];
 
-    /// <param name="baseline">The earlier moment.</param>
-    /// <param name="framework">The framework.</param>
-    /// <param name="tasks">Its present tasks.</param>
-    /// <param name="takesCensus">False if they are too many to compare more than numbers.</param>
-    private ServiceDifferences(
-        ServiceBaseline baseline, Framework framework, TaskSurvey tasks, bool takesCensus)
+    private ServiceDifferences(ServiceBaseline baseline, Framework framework, TaskSurvey tasks)
     {
         _baseline = baseline;
         _framework = framework;
-        _takesCensus = takesCensus;
         foreach (var app in baseline.Apps)
         {
             _apps.Add(app.Name, new(app));
@@ -133,6 +159,8 @@ internal sealed class ServiceDifferences
 
     private ServiceAccount Account => _baseline.Account;
 
+    private List<AppState> KilledApps => field ??= [.. Apps.Where(app => app.Kills is not [])];
+
     private ILookup<int, ClusterTask> ByReplica =>
         field ??= _baseline.Services.ToLookup(task => task.Replica);
 
@@ -141,24 +169,30 @@ internal sealed class ServiceDifferences
     public static bool HasComeBack(ClusterTask task) =>
         task.OverAt is not null && Steadiness.IsLive(task);
 
-    /// <param name="baseline">The earlier moment.</param>
-    /// <param name="framework">The framework.</param>
+    /// <param name="facts">The framework and its baseline.</param>
     /// <param name="tasks">Its present tasks.</param>
-    /// <param name="view">What else the comparison needs to know.</param>
+    /// <param name="leak">Its new unused reservations; null for none.</param>
     public static ServiceDifferences Find(
-        ServiceBaseline baseline, Framework framework, TaskSurvey tasks, ServiceView view)
+        ServiceFacts facts, TaskSurvey tasks, LeakedResources? leak = null)
     {
-        var found = new ServiceDifferences(baseline, framework, tasks, view.TakesCensus);
-        found.ReadAccount(view);
+        var baseline = facts.Baseline;
+        var found = new ServiceDifferences(baseline, facts.Framework, tasks);
+        found.ReadAccount(facts);
         foreach (var app in found.Apps)
         {
-            app.Wanted = found.CountWanted(app, view);
-            found.All.AddRange(found.FindInApp(app));
+            app.Wanted = found.CountWanted(app, facts);
+            found.All.AddRange(found.FindInApp(app, facts));
+        }
+
+        // The reservation of a missing task is unused until that runs again.
+        if (leak is not null && found.Apps.All(app => app.Lack == 0))
+        {
+            found.All.Add(new(DifferenceKind.Leaked, found.FindOwner(leak), []) { Leak = leak });
         }
 
         var copies = found.Account.Copies.Where(
             copy =>
-                copy.From >= baseline.At && copy.Newer is not null && view.IsService(copy.Older));
+                copy.From >= baseline.At && copy.Newer is not null && facts.IsService(copy.Older));
         found.All.AddRange(copies.Select(found.DescribeCopy).OfType<ServiceDifference>());
         if (found.Account.IncompleteUntil >= baseline.At)
         {
@@ -240,19 +274,19 @@ internal sealed class ServiceDifferences
         && _baseline.Apps.All(app => app.Name == old.App || app.Tasks is not [var other, ..]
             || WorkLikeness.ProgramOf(other) != own);
 
-    private void ReadAccount(ServiceView view)
+    private void ReadAccount(ServiceFacts facts)
     {
         foreach (var kill in Account.Kills.Where(kill => kill.At >= _baseline.At))
         {
             // The baseline has counted such a task's work once, and another task still does it.
             var wasDuplicate = kill.DuplicateSince <= _baseline.At;
-            if (view.IsService(kill.Task) && !wasDuplicate)
+            if (facts.IsService(kill.Task) && !wasDuplicate)
             {
                 AppOf(kill.Task, out _).Kills.Add(kill);
             }
         }
 
-        foreach (var task in _framework.Succession.Unreplaced.Where(view.IsService))
+        foreach (var task in _framework.Succession.Unreplaced.Where(facts.IsService))
         {
             if ((task.OverAt ?? task.LaunchedAt) >= _baseline.At)
             {
@@ -261,9 +295,9 @@ internal sealed class ServiceDifferences
         }
     }
 
-    private (int Least, int Most) CountWanted(AppState app, ServiceView view)
+    private (int Least, int Most) CountWanted(AppState app, ServiceFacts facts)
     {
-        if (view.Design.Of(app.Name).Replicas is not { } stated)
+        if (facts.Design.Of(app.Name).Replicas is not { IsFixed: false } stated)
         {
             return CountAfterUpgrade(app);
         }
@@ -276,7 +310,7 @@ internal sealed class ServiceDifferences
         // An app that has left out some agents, as by a constraint, may go on doing so.
         var hosts = app.Before.Tasks.Select(task => task.Agent).ToHashSet();
         var isEverywhere = hosts.IsSupersetOf(_baseline.Agents);
-        var needing = view.Agents.Where(ServiceBaseline.IsActive)
+        var needing = facts.Cluster.AgentTable.All.Where(ServiceBaseline.IsActive)
             .Where(agent => isEverywhere || hosts.Contains(agent));
         var covered = app.Live.Select(task => task.Agent).ToHashSet();
         var bare = needing.Count(agent => !covered.Contains(agent));
@@ -305,7 +339,7 @@ internal sealed class ServiceDifferences
         return isUpgrade ? (size, Math.Max(size, before.Most)) : app.Wanted;
     }
 
-    private IEnumerable<ServiceDifference> FindInApp(AppState app)
+    private IEnumerable<ServiceDifference> FindInApp(AppState app, ServiceFacts facts)
     {
         if (app.Lack > 0)
         {
@@ -325,12 +359,26 @@ internal sealed class ServiceDifferences
 
         if (app.Kills is not [])
         {
-            yield return new(DifferenceKind.Killed, app, app.Kills.ConvertAll(kill => kill.Task));
+            yield return new(DifferenceKind.Killed, app, app.Kills.ConvertAll(kill => kill.Task))
+            {
+                KilledApps = KilledApps,
+            };
         }
 
-        if (_takesCensus && FindChange(app) is { } change)
+        var later = app.Live.FindAll(task => task.LaunchedAt >= _baseline.At);
+        var replacements = later.FindAll(task => task is
         {
-            yield return change;
+            Replaces: not null, Marks.IsLaunchedAmidFailure: true, OverAt: null, IsKillAsked: false,
+        });
+        ServiceDifference?[] ofLater =
+        [
+            FindChange(app, later) ?? FindTakenValue(app, replacements),
+            facts.HasStatedHealth ? null : FindCrowding(app, replacements),
+            FindMove(app, replacements),
+        ];
+        foreach (var difference in ofLater.OfType<ServiceDifference>())
+        {
+            yield return difference;
         }
 
         var unhealthy = app.Live.FindAll(
@@ -355,7 +403,10 @@ internal sealed class ServiceDifferences
             .ToLookup(pair => pair.Last().Replaces is { IsCertain: true }, pair => pair.ToList());
         var surplus = running.Count - pairs[true].Count() - app.Wanted.Most;
         List<List<ClusterTask>> groups = [.. pairs[true], .. pairs[false].Take(surplus)];
-        if (!_takesCensus)
+
+        // Only a launch or a return can make a copy.
+        if (_baseline.Known is null && returned.Count == 0
+            && running.TrueForAll(task => task.LaunchedAt < _baseline.At))
         {
             return groups;
         }
@@ -370,34 +421,87 @@ internal sealed class ServiceDifferences
         return [.. groups, .. pieces.Select(piece => piece.ToList())];
     }
 
-    private ServiceDifference? FindChange(AppState app)
+    private static ServiceDifference? FindChange(AppState app, List<ClusterTask> later)
     {
-        var later = app.Live.FindAll(task => task.LaunchedAt >= _baseline.At);
-        var renamed = later.FindAll(app.Renamed.Contains);
-
-        // Where a replacement keeps a sign of its task, a new task without that is other work.
-        if (renamed is [] && app is { Lost: not [], Lack: <= 0 }
-            && _framework.Succession.LastingSign is not null)
+        if (later.FindAll(app.Renamed.Contains) is [_, ..] renamed)
         {
-            renamed = later.FindAll(task => task.Replaces is null);
-        }
-
-        if (renamed is not [])
-        {
-            return new(DifferenceKind.Changed, app, renamed) { Part = VersionPart.Name };
+            return new(DifferenceKind.Changed, app, renamed) { Path = TaskFields.Name };
         }
 
         var versions = app.Before.Versions;
         var changed = later.FindAll(task => versions.FindChange(task) is not null);
         if (changed is [var first, ..])
         {
-            return new(DifferenceKind.Changed, app, changed) { Part = versions.FindChange(first) };
+            return new(DifferenceKind.Changed, app, changed) { Path = versions.FindChange(first) };
         }
 
         return app.Before.Upgrade is { } upgrade && app.Live.Exists(upgrade.IsOld)
             ? new(DifferenceKind.Changed, app, app.Live.FindAll(task => !upgrade.IsOld(task)))
             : null;
     }
+
+    /// <summary>Two tasks with one name of their own are copies, which have their own rows.
+    /// </summary>
+    private static ServiceDifference? FindTakenValue(AppState app, List<ClusterTask> replacements)
+    {
+        if (replacements is [] || app.Before.Upgrade is not null)
+        {
+            return null;
+        }
+
+        var wanted = app.Live.FindAll(task => task is { OverAt: null, IsKillAsked: false });
+        return app.Before.Versions.FindTakenValue(replacements, wanted) is var (task, path, owner)
+            && !(app.Before.HasOwnNames && task.Info.Name == owner.Info.Name)
+            ? new(DifferenceKind.Changed, app, [task]) { Path = path, Other = owner }
+            : null;
+    }
+
+    /// <summary>A framework that passed over free agents before, too, was spread by chance.
+    /// </summary>
+    private static ServiceDifference? FindCrowding(AppState app, List<ClusterTask> replacements)
+    {
+        var before = app.Before.Tasks;
+        var chosen = replacements.FindAll(task => task.Marks.HasPassedOverAgent);
+        if (chosen is [] || before.Count < 2 || before.Exists(old => old.Marks.HasPassedOverAgent)
+            || before.DistinctBy(old => old.Agent).Count() < before.Count)
+        {
+            return null;
+        }
+
+        var byAgent = app.Live.Where(task => task is { IsKillAsked: false, OverAt: null })
+            .ToLookup(task => task.Agent);
+        return chosen.Find(task => byAgent[task.Agent].Count() > 1) is { } crowding
+            ? new(DifferenceKind.Crowded, app, [.. byAgent[crowding.Agent].Take(2)])
+            : null;
+    }
+
+    /// <summary>Among equal tasks, a replacement may have the volume of any of them.</summary>
+    private ServiceDifference? FindMove(AppState app, List<ClusterTask> replacements)
+    {
+        if (replacements is [] || app.Before.Volumes.Count == 0)
+        {
+            return null;
+        }
+
+        var used = app.Live.Where(task => task.OverAt is null).SelectMany(Reservations.VolumesOf)
+            .ToHashSet();
+        var left = app.Before.Tasks.FindAll(old => old.RanAt is not null
+            && Reservations.VolumesOf(old).Any(volume => !used.Contains(volume)));
+        var task = replacements.Find(one => !Reservations.VolumesOf(one).Any()
+            || !app.Before.Volumes.IsSupersetOf(Reservations.VolumesOf(one)));
+        return task is not null && left is [var first, ..] && ByReplica[task.Replica].Any()
+            ? new(DifferenceKind.Moved, app, [task])
+            {
+                Other = left.Find(old => old.Replica == task.Replica) ?? first,
+            }
+            : null;
+    }
+
+    /// <summary>A reservation names no app, so it counts for one that has used it before.</summary>
+    private AppState FindOwner(LeakedResources leak) =>
+        Apps.FirstOrDefault(app => app.Before.Tasks.Exists(
+            old => old.Agent.Host == leak.Agent.Host && old.Resources.Overlaps(leak.OnAgent)))
+        ?? new(new(AppDesign.All, []));
 
     private ServiceDifference? DescribeCopy(ServiceCopy copy)
     {
@@ -417,14 +521,3 @@ internal sealed class ServiceDifferences
             : null;
     }
 }
-
-/// <summary>What a comparison of services needs beside the tasks.</summary>
-/// <param name="Design">What the user has stated.</param>
-/// <param name="IsService">Tells services from jobs.</param>
-/// <param name="Agents">The cluster's agents.</param>
-/// <param name="TakesCensus">False if the tasks are too many to compare more than numbers.</param>
-internal sealed record ServiceView(
-    FrameworkDesign Design,
-    Func<ClusterTask, bool> IsService,
-    IEnumerable<Agent> Agents,
-    bool TakesCensus);

@@ -19,7 +19,10 @@ internal sealed class ServiceJudge(
     private List<(ServiceDifference Difference, Ruling Ruling)> _rulings = [];
     private ServiceDifferences? _found;
     private FrameworkDesign _design = new();
-    private (long Tasks, FrameworkDesign?, JudgeSettings?, Instant?) _ruledFor;
+    private (long Tasks, FrameworkDesign?, JudgeSettings?, Instant?, LeakedResources?) _ruledFor;
+
+    // For each app whose number has just differed by its own will: for how long, and until when.
+    private readonly Dictionary<string, (TimeSpan Time, Instant Until)> _scaled = [];
 
     /// <summary>The moment, amended for apps that have grown as the table allows, for a new id of
     /// the framework, and for tasks that have turned out to be jobs.</summary>
@@ -67,6 +70,10 @@ internal sealed class ServiceJudge(
     /// <summary>Whether only the number of tasks shows that the same work runs.</summary>
     public bool IsByNumber { get; private set; }
 
+    /// <summary>The rulings on the present differences, and on those that have lasted.</summary>
+    public IEnumerable<Ruling> Rulings => _rulings.Select(one => one.Ruling)
+        .Concat(_lasting.Values.Where(one => one.HasLasted).Select(one => one.Ruling));
+
     /// <summary>The running tasks of each piece of work that runs more than once.</summary>
     public IEnumerable<IReadOnlyList<ClusterTask>> Copies =>
         Ruled(DifferenceKind.Twice).Select(twice => twice.Tasks);
@@ -85,7 +92,8 @@ internal sealed class ServiceJudge(
         is { IsReturn: true, IsEndedByKill: false, Older.IsKillAsked: false });
 
     /// <summary>When the oldest of the present problems began; null without one.</summary>
-    public Instant? OldestSince => _rulings.Where(one => one.Ruling.Kind == RulingKind.Owed)
+    public Instant? OldestSince => _rulings
+        .Where(one => one.Ruling.Kind == RulingKind.FailIfItLasts)
         .Min(one => SinceOf(one.Difference));
 
     private int Wanted { get; set; } = baseline.Replicas;
@@ -115,48 +123,47 @@ internal sealed class ServiceJudge(
     }
 
     /// <param name="tasks">The present tasks.</param>
-    /// <param name="view">What else a comparison needs.</param>
-    /// <param name="rules">The table.</param>
+    /// <param name="facts">The framework and this baseline.</param>
     /// <param name="passed">The time since the last call in which the framework could act.</param>
-    public void Update(TaskSurvey tasks, ServiceView view, ServiceRules rules, TimeSpan passed)
+    public void Update(TaskSurvey tasks, ServiceFacts facts, TimeSpan passed)
     {
-        _design = view.Design;
-        StatedReplicas = view.Design.Replicas;
-        var hasAgentRule = _lasting.Count > 0 || !view.Design.Apps.IsEmpty;
-        var state = (
-            tasks.Fingerprint + (hasAgentRule ? view.Agents.Count(ServiceBaseline.IsActive) : 0),
-            view.Design,
-            rules.Settings,
-            Baseline.Account.UnhealthyAt);
+        // A harm that rests on a statement is found again if that still holds.
+        Harm = Harm is { Unstated: not null } && facts.Design != _design ? null : Harm;
+        _design = facts.Design;
+        StatedReplicas = _design.Replicas;
+        var hasAgentRule = _lasting.Count > 0 || !_design.Apps.IsEmpty;
+        var agents = hasAgentRule ? cluster.AgentTable.All.Count(ServiceBaseline.IsActive) : 0;
+        var leak = Baseline.Reservations.FindLeak(Framework, cluster);
+        var unhealthyAt = Baseline.Account.UnhealthyAt;
+        var state = (tasks.Fingerprint + agents, _design, facts.Settings, unhealthyAt, leak);
         if (_found is null || state != _ruledFor)
         {
-            _found = ServiceDifferences.Find(Baseline, Framework, tasks, view);
-            _rulings = _found.All.ConvertAll(difference => (difference, rules.Rule(difference)));
-            IsByNumber = !view.TakesCensus || _found.Apps.Any(IsOnlyCounted);
+            _found = ServiceDifferences.Find(facts, tasks, leak);
+            _rulings = _found.All.ConvertAll(one => (one, ServiceRules.Rule(one, facts)));
+            IsByNumber = _found.Apps.Any(IsOnlyCounted);
             Baseline.Account.OnSurplus(_found.Returned);
-            NoteDuplicates(rules);
+            NoteDuplicates(facts);
             FollowGrowth(tasks);
             _ruledFor = state;
         }
 
-        var patience = Limits.TimeForPass(view.Design);
-        FollowLasting(rules, passed, patience);
+        var patience = Limits.TimeForPass(_design);
+        FollowLasting(facts, passed, patience);
         var pending = Pending.ToList();
         PatienceLeft =
             pending.Min(one => (TimeSpan?)(patience + ExtraTimeOf(one.Difference) - one.Time));
-        Wanted = CountWanted(_found.Apps, rules.HasStatedHealth);
-        Problem = FindProblem(tasks, pending, rules.HasStatedHealth);
-        Conclude(view.Design);
+        Wanted = CountWanted(_found.Apps, facts.HasStatedHealth);
+        Problem = FindProblem(tasks, pending, facts.HasStatedHealth);
+        Conclude();
     }
 
     /// <summary>The framework has a new id, and so a new account. The old one still counts.
     /// </summary>
-    public void MoveTo(
-        ServiceAccount account, TaskSurvey tasks, ServiceView view, ServiceRules rules)
+    public void MoveTo(ServiceAccount account, TaskSurvey tasks, ServiceFacts facts)
     {
-        var rulings = ServiceDifferences.Find(Baseline, Framework, tasks, view).All
+        var rulings = ServiceDifferences.Find(facts, tasks).All
             .Where(one => one.Kind is DifferenceKind.Copied or DifferenceKind.Returned)
-            .Select(rules.Rule)
+            .Select(one => ServiceRules.Rule(one, facts))
             .Concat(_rulings.Where(one => one.Difference.Kind == DifferenceKind.Killed)
                 .Select(one => one.Ruling))
             .Where(ruling => ruling.Kind != RulingKind.Pass);
@@ -181,6 +188,9 @@ internal sealed class ServiceJudge(
     private static int StepsOf(ServiceDifference change) =>
         change.App.Kills.Count + change.Tasks.Count(ServiceDifferences.Runs);
 
+    private static bool IsOfScaling(Ruling ruling) =>
+        ruling.Problem is { Kind: ProblemKind.AppGrown or ProblemKind.FewerAfterKills };
+
     private static bool IsOnlyUnreachable(AppState app) =>
         app.Lost.Count >= app.Lack
             && app.Lost.TrueForAll(task => task.State == TaskState.Unreachable);
@@ -196,7 +206,8 @@ internal sealed class ServiceJudge(
     /// <summary>A name shows which work a replacement does, unless all tasks have that name.
     /// </summary>
     private bool IsOnlyCounted(AppState app) => app.Live
-        .Where(task => task.LaunchedAt >= Baseline.At && task.Replaces is { IsCertain: false })
+        .Where(task => task.LaunchedAt >= Baseline.At
+            && !(task.Replaces?.IsCertain ?? app.Lost is []))
         .Select(task => task.Info.Name)
         .Any(name => app.Before.Tasks is [var only]
             ? only.Info.Name != name
@@ -206,7 +217,7 @@ internal sealed class ServiceJudge(
     /// their number.</summary>
     private int CountWanted(IEnumerable<AppState> apps, bool hasStatedHealth)
     {
-        var open = _rulings.Where(one => one.Ruling.Kind == RulingKind.Owed)
+        var open = _rulings.Where(one => one.Ruling.Kind == RulingKind.FailIfItLasts)
             .Select(one => one.Difference.App)
             .Concat(Pending.Select(one => one.Difference.App))
             .ToHashSet();
@@ -218,9 +229,9 @@ internal sealed class ServiceJudge(
 
     /// <summary>Keeps the copies that the framework must kill out of later baselines. The account
     /// itself knows those that have come back.</summary>
-    private void NoteDuplicates(ServiceRules rules)
+    private void NoteDuplicates(ServiceFacts facts)
     {
-        if (rules.Settings.OnlyWatches)
+        if (facts.Settings.OnlyWatches)
         {
             return;
         }
@@ -229,7 +240,7 @@ internal sealed class ServiceJudge(
         var twice = _rulings.Where(one => one.Difference.Kind == DifferenceKind.Twice
             && one.Difference.Tasks is [var oldest, .., { Marks.IsLaunchedAmidFailure: true }]
             && oldest.RanAt < Baseline.At
-            && !rules.MayBeStarting(one.Difference.App));
+            && !facts.MayBeStarting(one.Difference.App));
         foreach (var (difference, ruling) in twice)
         {
             var isReturn = difference.Tasks.Any(ServiceDifferences.HasComeBack);
@@ -279,21 +290,26 @@ internal sealed class ServiceJudge(
         };
     }
 
-    private void FollowLasting(ServiceRules rules, TimeSpan passed, TimeSpan patience)
+    private void FollowLasting(ServiceFacts facts, TimeSpan passed, TimeSpan patience)
     {
         RestartsLimit = false;
         var upgradingApps = Ruled(DifferenceKind.Changed).Select(change => change.App).ToHashSet();
         var timed = _rulings
             .Where(one => one is { Ruling.Kind: RulingKind.UnclearIfItLasts } or
             {
-                Ruling.Kind: RulingKind.Owed,
+                Ruling.Kind: RulingKind.FailIfItLasts,
                 Difference.Kind: DifferenceKind.Changed or DifferenceKind.Fewer,
             })
             .ToDictionary(one => (one.Difference.Kind, one.Difference.App.Name));
         foreach (var (key, lasting) in _lasting.Where(one => !timed.ContainsKey(one.Key)).ToList())
         {
             RestartsLimit |= lasting.IsPresent && key.Kind == DifferenceKind.Changed;
-            if (lasting.IsPresent && !End(lasting, rules, patience))
+            if (lasting.IsPresent && IsOfScaling(lasting.Ruling))
+            {
+                _scaled[key.App] = (lasting.Time, cluster.Now);
+            }
+
+            if (lasting.IsPresent && !End(lasting, facts, patience))
             {
                 _lasting.Remove(key);
             }
@@ -304,7 +320,11 @@ internal sealed class ServiceJudge(
             var lasting = _lasting.GetValueOrDefault(key);
             if (lasting is null or { IsPresent: false, Ruling.Kind: RulingKind.Slow })
             {
-                _lasting[key] = new(difference, ruling, cluster.Now);
+                // A pool that keeps changing has its old number at times, but is never calm.
+                var goesOn = _scaled.Remove(key.Name, out var scaled) && IsOfScaling(ruling)
+                    && cluster.Now - scaled.Until < _design.CalmTime * cluster.Clock.Speed;
+                var time = goesOn ? scaled.Time : TimeSpan.Zero;
+                _lasting[key] = new(difference, ruling, cluster.Now) { Time = time };
                 continue;
             }
 
@@ -316,7 +336,12 @@ internal sealed class ServiceJudge(
                 && upgradingApps.Contains(difference.App)
                 && _lasting.GetValueOrDefault((DifferenceKind.Changed, difference.App.Name))
                     is not { HasLasted: true };
-            lasting.Time = hasStepped || isOfUpgrade ? TimeSpan.Zero : lasting.Time + passed;
+
+            // Each job may have its own reservation, which is released after its end.
+            var isOtherLeak = difference.Leak is { } leak && lasting.Difference.Leak is { } earlier
+                && (leak.Agent != earlier.Agent || !leak.OnAgent.Overlaps(earlier.OnAgent));
+            var isNew = hasStepped || isOfUpgrade || isOtherLeak;
+            lasting.Time = isNew ? TimeSpan.Zero : lasting.Time + passed;
             RestartsLimit |= hasStepped;
             if (lasting.IsPresent || ruling.Kind == RulingKind.UnclearIfItLasts)
             {
@@ -332,13 +357,13 @@ internal sealed class ServiceJudge(
         }
 
         // A copy, and a problem of another app, keep their time limit.
-        RestartsLimit &= !_rulings.Exists(one => one.Ruling.Kind == RulingKind.Owed
+        RestartsLimit &= !_rulings.Exists(one => one.Ruling.Kind == RulingKind.FailIfItLasts
             && (one.Difference.Kind == DifferenceKind.Twice
                 || !upgradingApps.Contains(one.Difference.App)));
     }
 
     /// <returns>Whether a difference that is over still counts.</returns>
-    private bool End(Lasting lasting, ServiceRules rules, TimeSpan patience)
+    private bool End(Lasting lasting, ServiceFacts facts, TimeSpan patience)
     {
         var before = lasting.Difference;
         lasting.IsPresent = false;
@@ -348,7 +373,7 @@ internal sealed class ServiceJudge(
             && before.Tasks.All(task => task.OverAt is not null && !task.IsKillAsked);
         if (before.Kind != DifferenceKind.Fewer || lasting.Time < patience)
         {
-            return lasting.HasLasted;
+            return lasting.HasLasted && before.Kind != DifferenceKind.Leaked;
         }
 
         var live = _found?.Apps.FirstOrDefault(app => app.Name == before.App.Name)?.Live ?? [];
@@ -358,45 +383,49 @@ internal sealed class ServiceJudge(
         var mayBeDaemon = lasting.Ruling.Problem is { Kind: ProblemKind.DaemonLostAgent }
             && !live.Exists(task => task.LaunchedAt > lasting.Since
                 && before.App.Live.Exists(other => other != task && other.Agent == task.Agent));
-        if (lasting.HasLasted && isReplaced && !mayBeDaemon && lasting.Ruling.Problem is { } asked)
+        DifferenceKind? kind = (lasting.HasLasted, isReplaced) switch
         {
-            var late = asked with { Kind = ProblemKind.ReplacedLate, Question = null };
-            lasting.Ruling = new(RulingKind.Slow, late with { Found = lasting.Time.TotalSeconds });
-        }
-        else if (!lasting.HasLasted && !isReplaced && before.Tasks.Intersect(live).Any())
+            (true, true) when !mayBeDaemon => DifferenceKind.ReplacedLate,
+            (false, false) when before.Tasks.Intersect(live).Any() => DifferenceKind.Waited,
+            (false, false) when _design.Of(before.App.Name).Replicas is { IsPerAgent: true } =>
+                DifferenceKind.LostAgent,
+            _ => null,
+        };
+        if (kind is not null)
         {
-            lasting.Ruling = rules.OfWait(before.App, lasting.Time);
-            lasting.HasLasted = true;
-        }
-        else if (!lasting.HasLasted && !isReplaced && rules.OfLostAgent(before.App, lasting.Time)
-            is { Kind: not RulingKind.Pass } unreplaced)
-        {
-            lasting.Ruling = unreplaced;
+            var over = new ServiceDifference(kind.Value, before.App, []) { Time = lasting.Time };
+            lasting.Ruling = ServiceRules.Rule(over, facts);
             lasting.HasLasted = true;
         }
 
         return lasting.HasLasted;
     }
 
-    private void Conclude(FrameworkDesign design)
+    private void Conclude()
     {
         var settled = _rulings.Select(one => one.Ruling)
-            .Where(ruling => ruling.Kind is not (RulingKind.UnclearIfItLasts or RulingKind.Owed))
+            .Where(ruling =>
+                ruling.Kind is not (RulingKind.UnclearIfItLasts or RulingKind.FailIfItLasts))
             .Concat(_ofEarlierIds)
             .Concat(_lasting.Values.Where(one => one.HasLasted).Select(one => one.Ruling))
             .OrderBy(ruling => ruling.Kind == RulingKind.Slow)
-            .Select(ruling => ruling.Problem?.WithAnswer(design))
+            .Select(ruling => ruling.Problem?.WithAnswer(_design))
             .OfType<Problem>()
             .ToLookup(problem => problem.IsFinal);
-
         Harm ??= settled[true].FirstOrDefault();
-        Differences =
-            [.. settled[false].DistinctBy(one => (one.Kind, one.App)).Take(DifferencesMax)];
+        var differences = settled[false].DistinctBy(one => (one.Kind, one.App)).ToList();
+        Differences = [.. differences.Take(DifferencesMax).Select(AskOnce)];
+
+        Problem AskOnce(Problem one) => one.Question is { } question && Baseline.Apps.Count > 1
+            && differences.Count(other => other.Kind == one.Kind
+                && other.Question?.Yes.Keys == question.Yes.Keys) >= Baseline.Apps.Count
+            ? one with { Question = question.ForAllApps() }
+            : one;
     }
 
     private Problem? FindProblem(TaskSurvey tasks, List<Lasting> pending, bool hasStatedHealth)
     {
-        var owed = _rulings.FindAll(one => one.Ruling.Kind == RulingKind.Owed);
+        var owed = _rulings.FindAll(one => one.Ruling.Kind == RulingKind.FailIfItLasts);
         var lacking = owed.Select(one => one.Difference)
             .Concat(pending.Select(one => one.Difference))
             .Where(difference => difference.Kind == DifferenceKind.Fewer)
@@ -407,8 +436,8 @@ internal sealed class ServiceJudge(
         if (isOwed)
         {
             var ruled = owed.Find(one => one.Difference.Kind == DifferenceKind.Fewer).Ruling;
-
-            return DescribeMissing(tasks, lacking, ofTotal, ruled?.Problem?.Guess ?? Guess.None);
+            return DescribeMissing(tasks, lacking, ofTotal, ruled?.Problem?.Guess ?? Guess.None)
+                .RestingOn(owed is [_] && ofTotal <= 0 ? ruled?.Problem?.Unstated : null);
         }
 
         if (owed is [var first, ..])

@@ -1,474 +1,407 @@
-using MesosMock.Protocol.V1;
+using static MesosMock.Observing.Judging.RulingKind;
+using Row = MesosMock.Observing.Judging.VerdictRow<MesosMock.Observing.Judging.ServiceCase>;
 
 namespace MesosMock.Observing.Judging;
 
-/// <summary>What a difference means for a verdict.</summary>
-internal enum RulingKind
+/// <summary>The table that rules on each difference of a framework's services. The last row of a
+/// difference is never a pass.</summary>
+internal static class ServiceRules
 {
-    Pass,
+    private const string Replicas = FrameworkDesign.ReplicasKey;
+    private const string Restarts = FrameworkDesign.ReplacesHealthyTasksKey;
+    private const string Gangs = $"{Restarts} {FrameworkDesign.GangSizeKey}";
+    private const string Versions = AppDesign.VersionsKey;
+    private const string Health = AppDesign.KeepsUnhealthyTasksKey;
 
-    /// <summary>The framework has recovered, but slowly.</summary>
-    Slow,
-
-    /// <summary>It may be a bug or a design.</summary>
-    Unclear,
-
-    /// <summary>The same, unless the framework ends it in the time of a pass.</summary>
-    UnclearIfItLasts,
-
-    /// <summary>The framework fails unless it ends the difference within the time limit.</summary>
-    Owed,
-    Fail,
-}
-
-/// <param name="Kind">The row's answer.</param>
-/// <param name="Problem">The difference as a verdict tells it; null for a pass.</param>
-internal sealed record Ruling(RulingKind Kind, Problem? Problem)
-{
-    public static Ruling Pass { get; } = new(RulingKind.Pass, Problem: null);
-}
-
-/// <summary>The one table that rules on each difference of a framework's services. In each method
-/// the first row that fits decides, and the last row is never a pass. docs/reference/VERDICTS.md
-/// has the same table.</summary>
-/// <param name="Baseline">The earlier moment.</param>
-/// <param name="Design">What the user has stated.</param>
-/// <param name="Framework">The framework.</param>
-/// <param name="Cluster">The cluster.</param>
-internal sealed record ServiceRules(
-    ServiceBaseline Baseline, FrameworkDesign Design, Framework Framework, IClusterFacts Cluster)
-{
-    private const int NamesMax = 20;
-
-    public required JudgeSettings Settings { get; init; }
-
-    /// <summary>Whether a condition or a probe says which tasks must run.</summary>
-    public bool HasStatedHealth { get; init; }
-
-    /// <summary>How many services of all apps run.</summary>
-    public int Running { get; init; }
-
-    private ServiceAccount Account => Baseline.Account;
-
-    private long Hits => Account.Hits - Baseline.Hits;
-
-    /// <summary>Whether the framework is known to keep the numbers of the baseline.</summary>
-    private bool AreNumbersCertain => Design.Replicas is not null || Settings.HasRunUndisturbed;
-
-    /// <summary>The apps of which it has restarted a healthy task without a failure.</summary>
-    private HashSet<string> RestartedApps => field ??=
+    private static readonly Row[] OfFewer =
     [
-        .. Account.Kills
-            .Where(kill => kill is { IsAmidFailure: false, WasStuck: false }
-                && (kill.Task.IsReplaced || kill.Copy?.Older == kill.Task))
-            .Select(kill => kill.Task.App),
+        new("fewer-allowed", Pass, Replicas,
+            "`web` lacks a task, but your condition, probe or total of `replicas` is met.")
+        {
+            When = one => one.Stated.Replicas is null && (one.HasStatedHealth || one.IsLeftToTotal),
+        },
+        new("fewer-than-stated", FailIfItLasts, Replicas,
+            "`web` has fewer tasks than stated, or than `grade` has seen without a failure.")
+        {
+            When = one => one.IsNumberStated || one.Facts.Settings.HasRunUndisturbed,
+            Tell = one => one.Lack(ProblemKind.WorkMissing),
+        },
+        new("fewer-after-upgrade", UnclearIfItLasts, Replicas,
+            "`web` lacks a task, and what looked like an upgrade may have been a further replica.")
+        {
+            When = one => one.App.Before.Upgrade is not null
+                && one.App.Live.Count >= one.App.Before.Least,
+            Tell = one => one.AskOfScaling(one.Lack(ProblemKind.FewerAfterUpgrade)),
+        },
+        new("fewer-after-kill", UnclearIfItLasts, Replicas,
+            "`web` lacks a task, and the framework has killed a healthy one itself.")
+        {
+            When = one => one.HasShrunkByKills,
+            Tell = one => one.AskOfScaling(one.Lack(ProblemKind.FewerAfterKills)),
+        },
+        new("fewer-on-each-agent", UnclearIfItLasts, Replicas,
+            "`web` lacks a task, but had one on each agent, and has that still.")
+        {
+            When = one => one.StaysOnEachAgent && one.Stated.UnreachableWait is null,
+            Tell = one => one.AskOfDaemon(one.Lack(ProblemKind.DaemonLostAgent)),
+        },
+        new("fewer", FailIfItLasts, Replicas, "`web` lacks a task, even beside a new `mail`.")
+        {
+            Tell = one => one.Lack(ProblemKind.WorkMissing) with { Guess = Guess.SameTasks },
+        },
     ];
 
-    /// <summary>The copies of healthy tasks since the baseline, by their apps.</summary>
-    private ILookup<string, ServiceCopy> Copies => field ??= Account.Copies
-        .Where(copy => !copy.IsReturn && copy.From >= Baseline.At)
-        .ToLookup(copy => copy.Older.App);
-
-    public Ruling Rule(ServiceDifference difference)
-    {
-        var stated = Design.Of(difference.App.Name);
-
-        return difference.Kind switch
+    private static readonly Row[] OfWaited =
+    [
+        new("waited-too-long", Slow, FrameworkDesign.UnreachableWaitKey,
+            "`web` has waited for the return of an agent, and for longer than you have stated.")
         {
-            DifferenceKind.Fewer => OfFewer(difference.App, stated),
-            DifferenceKind.More => OfMore(difference.App, stated),
-            DifferenceKind.Twice => OfTwice(difference, stated),
-            DifferenceKind.Returned => OfReturned(difference),
-            DifferenceKind.Copied => OfCopied(difference, stated),
-            DifferenceKind.Killed => OfKilled(difference.App, stated),
-            DifferenceKind.Changed => OfChanged(difference, stated),
-            DifferenceKind.Unhealthy => OfUnhealthy(difference, stated),
-            _ when HasStatedHealth || MayRestartAllKilled() => Ruling.Pass,
-            _ => new(RulingKind.Unclear, Describe(ProblemKind.AccountFull, difference.App, [])),
-        };
-    }
-
-    /// <summary>An unreachable task was not replaced in the time of a pass, and has come back.
-    /// </summary>
-    public Ruling OfWait(AppState app, TimeSpan time)
-    {
-        var stated = Design.Of(app.Name);
-        var wait = Describe(ProblemKind.WaitedForReturn, app, []) with
+            When = one => one.Stated.UnreachableWait is not null,
+            Tell = one => one.Timed(ProblemKind.ReplacedLate),
+        },
+        new("waited", Unclear, $"{FrameworkDesign.UnreachableWaitKey} {Replicas}",
+            "`web` has lacked a task for a quarter of the time limit, until its agent returned.")
         {
-            Found = time.TotalSeconds,
-            Question = Questions.OfWait(app.Name, app.Wanted.Least),
-        };
-
-        return stated.UnreachableWait is null ? new(RulingKind.Unclear, wait) : Ruling.Pass;
-    }
-
-    /// <summary>A task was not replaced in the time of a pass, and is no longer wanted.</summary>
-    public Ruling OfLostAgent(AppState app, TimeSpan time)
-    {
-        var lack = Describe(ProblemKind.DaemonNotReplaced, app, []) with
-        {
-            Found = time.TotalSeconds,
-        };
-        return Design.Of(app.Name).Replicas is { IsPerAgent: true }
-            ? new(RulingKind.Unclear, lack)
-            : Ruling.Pass;
-    }
-
-    private static bool MayHaveSeveral(AppState app, AppDesign stated) =>
-        app.Before.Tasks.Count <= 1 && stated.Replicas is { Count: not (0 or 1) };
-
-    private static Ruling Fail(Problem problem) =>
-        new(RulingKind.Fail, problem with { IsFinal = true, Question = null });
-
-    /// <summary>The total of <c>replicas</c> decides alone if it is below that of the baseline, or
-    /// if other work may follow a task that has finished.</summary>
-    private bool IsLeftToTotal(AppState app) => Design.Replicas is { } total
-        && (total < Baseline.Replicas
-            || app.Before.Tasks.Count(task => task.State == TaskState.Finished) >= app.Lack);
-
-    private Ruling OfFewer(AppState app, AppDesign stated)
-    {
-        var missing = Count(ProblemKind.WorkMissing, app, app.Wanted.Least);
-        if (stated.Replicas is null && (HasStatedHealth || IsLeftToTotal(app)))
-        {
-            return Ruling.Pass;
-        }
-
-        if (stated.Replicas is not null || AreNumbersCertain)
-        {
-            return new(RulingKind.Owed, missing);
-        }
-
-        // The old tasks have only failed, so the new version may have been a further replica.
-        if (app.Before.Upgrade is not null && app.Live.Count >= app.Before.Least)
-        {
-            var fewer = missing with { Kind = ProblemKind.FewerAfterUpgrade };
-
-            return Ask(fewer, Questions.OfScaling(app.Name, app.Wanted.Least));
-        }
-
-        // A gang kills its other tasks to launch all of them again.
-        var isKillLast = app.Kills is [.., var last] && !last.Task.IsReplaced
-            && app.Lost.TrueForAll(task => task.OverAt <= last.At);
-
-        // Among equal tasks, the replacement of a later loss may seem to be that of a killed task.
-        var isAsAfterKill =
-            app.Kills is not [] && Account.CountAfterKill(app.Name) == app.Live.Count;
-        var isShrunk = (isKillLast || isAsAfterKill) && stated.GangSize is not > 1
-            && (app.Live is not [] || (app.Lost is [] && Framework.Tasks.Any(Steadiness.IsLive)));
-        if (isShrunk)
-        {
-            var shrunk = missing with { Kind = ProblemKind.FewerAfterKills };
-
-            return Ask(shrunk, Questions.OfScaling(app.Name, app.Wanted.Least));
-        }
-
-        var isDaemon = app.Before.IsOnEachAgent && stated.UnreachableWait is null
-            && IsOnEachAgent(app);
-
-        return isDaemon
-            ? Ask(
-                missing with { Kind = ProblemKind.DaemonLostAgent },
-                Questions.OfDaemon(app.Name, app.Wanted.Least))
-            : new(RulingKind.Owed, missing with { Guess = Guess.SameTasks });
-    }
-
-    private Ruling OfMore(AppState app, AppDesign stated)
-    {
-        var surplus = Count(ProblemKind.TooManyTasks, app, app.Wanted.Most);
-        if (stated.Replicas is null
-            && (HasStatedHealth || Baseline.MayGrow || Running <= Design.Replicas))
-        {
-            return Ruling.Pass;
-        }
-
-        if (stated.Replicas is not null || Design.Replicas is not null || Settings.CountsServices)
-        {
-            var isGuessed = stated.Replicas is null && Design.Replicas is null;
-            var guess = isGuessed ? Guess.SameTasks : Guess.None;
-
-            return new(RulingKind.Owed, surplus with { Guess = guess });
-        }
-
-        var question = app.Before.IsOnEachAgent && IsOnEachAgent(app)
-            ? Questions.OfDaemon(app.Name, app.Wanted.Most)
-            : Questions.OfScaling(app.Name, app.Wanted.Most);
-
-        return Ask(surplus with { Kind = ProblemKind.AppGrown }, question);
-    }
-
-    private Ruling OfTwice(ServiceDifference twice, AppDesign stated)
-    {
-        var problem = Describe(ProblemKind.WorkTwice, twice.App, twice.Tasks);
-        if (twice.Tasks.Any(task => ServiceDifferences.HasComeBack(task) && task.IsReplaced))
-        {
-            var isGuessed = twice.Tasks[^1].Replaces is { IsAmbiguous: true };
-            var surplus = Count(ProblemKind.TooManyTasks, twice.App, twice.App.Wanted.Most);
-
-            return new(RulingKind.Owed, isGuessed ? surplus : problem);
-        }
-
-        var isRestart = stated.ReplacesHealthyTasks is true && !IsNew(twice.Tasks[0]);
-        var isFree = HasStatedHealth
-            && (Baseline.Replicas <= 1 || !twice.Tasks[^1].Marks.IsLaunchedAmidFailure
-                || isRestart);
-        var mayGrow = MayBeStarting(twice.App) || Baseline.Replicas < Design.Replicas;
-        var isNextReplica = MayHaveSeveral(twice.App, stated)
-            || (!twice.App.Before.HasOwnNames && mayGrow);
-
-        return isFree || isNextReplica
-            ? Ruling.Pass
-            : new(RulingKind.Owed, problem with { Guess = Guess.SameTasks });
-    }
-
-    private Ruling OfReturned(ServiceDifference returned)
-    {
-        var copy = returned.Copy!; // this kind has one
-        var lasted = Describe(ProblemKind.CopyLasted, returned.App, [copy.Older]) with
-        {
-            Found = copy.Length.GetValueOrDefault().TotalSeconds,
-        };
-        var mayBeAdopted = copy.Newer?.Replaces is not { IsCertain: true } && !copy.WasSurplus;
-        if (mayBeAdopted || copy.HasOnlySeemedLost || copy.Length < ServiceCopy.KillTime)
-        {
-            return Ruling.Pass;
-        }
-
-        // A task that was only unreachable again may have got its KILL since, and a fault may have
-        // refused or lost a KILL.
-        var mayHaveLostKill = Cluster.Faults.Rules.Any(
-            rule => rule.Definition.Target == FaultTargetKind.Call && rule.LastFiredAt >= copy.From
-                && rule.LastFiredAt - copy.From < ServiceCopy.KillTime);
-        if (copy.IsEndedByKill || copy.Older.IsKillAsked || mayHaveLostKill)
-        {
-            return copy.Length > Limits.TimeForPass(Design)
-                ? new(RulingKind.Slow, lasted)
-                : Ruling.Pass;
-        }
-
-        return new(RulingKind.Unclear, lasted with { Kind = ProblemKind.CopyNotKilled });
-    }
-
-    private Ruling OfCopied(ServiceDifference copied, AppDesign stated)
-    {
-        var app = copied.App;
-        var older = copied.Tasks[0];
-        var newer = copied.Tasks[1];
-        var isInterrupted = Hits == 0 && Account.FindInterruption(Cluster) >= Baseline.At;
-        var mayBeStarting = !app.Before.HasOwnNames && Baseline.MayGrow;
-        var isNextReplica = MayHaveSeveral(app, stated)
-            || (mayBeStarting && (!isInterrupted || Baseline.Apps.Count == 1));
-        var mayBeUnaware = IsNew(older) && copied.Copy is { MayBeUnaware: true }
-            && !(mayBeStarting && copied.Copy is { Length: null });
-        if (!newer.Marks.IsLaunchedAmidFailure || isNextReplica || mayBeUnaware
-            || MayRestart(app, stated))
-        {
-            return Ruling.Pass;
-        }
-
-        var problem = Describe(ProblemKind.HealthyTaskCopied, app, copied.Tasks);
-        if (stated.ReplacesHealthyTasks is false)
-        {
-            return Fail(problem);
-        }
-
-        if (mayBeStarting)
-        {
-            var question = Questions.OfScaling(app.Name, replicas: 1);
-
-            return new(RulingKind.Unclear, problem with { Question = question });
-        }
-
-        if (isInterrupted && !HasStatedHealth)
-        {
-            return Fail(problem with { Guess = Guess.KeepsHealthyTasks });
-        }
-
-        // A gang may launch its new tasks before it has killed the old ones.
-        var isGangRestart =
-            stated.GangSize > 1 && Hits * (stated.GangSize - 1) >= Copies[app.Name].Count();
-
-        // While both tasks run, the row for work that runs twice decides.
-        return copied.Copy is { Length: null } || (isGangRestart && older.IsKillAsked)
-            ? Ruling.Pass
-            : new(RulingKind.Unclear, problem with { Question = Questions.OfRestart(app.Name) });
-    }
-
-    private Ruling OfKilled(AppState app, AppDesign stated)
-    {
-        var kills = app.Kills.FindAll(kill => !IsExplained(kill, app, stated));
-        if (kills is [] || MayRestart(app, stated) || kills.Count <= Hits * (stated.GangSize - 1))
-        {
-            return Ruling.Pass;
-        }
-
-        var scales = stated.Replicas is { Count: null };
-        var isRefilled = app.Live.Count(task => !task.IsKillAsked) >= app.Before.Least;
-        var restarts =
-            kills.FindAll(kill => scales ? IsPrompt(kill) : kill.Task.IsReplaced || isRefilled);
-        var problem = Describe(
-            ProblemKind.HealthyTaskKilled, app, [.. kills.Select(kill => kill.Task)]);
-        if (stated.ReplacesHealthyTasks is false && (restarts is not [] || !scales))
-        {
-            return Fail(problem);
-        }
-
-        var isAfterHit = Hits > 0 && kills.Exists(kill => kill.FollowsHit);
-        if (isAfterHit && stated.GangSize is not null && restarts is not [])
-        {
-            return Fail(problem);
-        }
-
-        // The row for fewer tasks rules on a kill that no launch has followed.
-        var isForgotten = Hits == 0 && kills.Exists(kill => kill.InterruptedAt >= Baseline.At);
-        var isWipedOut = isForgotten && !HasStatedHealth
-            && (Settings.HasRunUndisturbed || !Framework.Tasks.Any(task => !task.IsKillAsked));
-        var keepsHealth = HasStatedHealth && !(Account.UnhealthyAt >= kills[0].At && isForgotten);
-        if ((restarts is [] && !isWipedOut) || keepsHealth)
-        {
-            return Ruling.Pass;
-        }
-
-        // A pool may have been scaled down, and up again later.
-        var isRelaunch = restarts.Exists(kill => kill.Task.LaunchedAt < Baseline.At
-            && (app.Before.HasOwnNames || app.Before.Tasks is [_]
-                || IsPrompt(kill) || !kill.Task.IsReplaced));
-        if (isForgotten && (isWipedOut || isRelaunch))
-        {
-            return Fail(problem with { Guess = Guess.KeepsHealthyTasks });
-        }
-
-        var question = isAfterHit
-            ? Questions.OfGang(app.Name, size: 1 + (int)Math.Ceiling(kills.Count / (double)Hits))
-            : Questions.OfRestart(app.Name);
-
-        return new(RulingKind.Unclear, problem with { Question = question });
-    }
-
-    private Ruling OfChanged(ServiceDifference changed, AppDesign stated)
-    {
-        var app = changed.App;
-        var isOwnChange = changed.Part is null || app.Before.Upgrade is not null
-            || app.Before.JustKilled is not []
-            || !changed.Tasks.Any(task => task.Marks.IsLaunchedAmidFailure);
-        var mayUpgrade = stated.Versions == AppVersions.Rolling || (stated.Versions is null
-            && (isOwnChange || (stated.ReplacesHealthyTasks is true && app.Kills is not [])));
-        var isFree = stated.Versions is null && (HasStatedHealth
-            || (changed.Part == VersionPart.Name && stated.Replicas is { Count: null }));
-        var isOver = changed.Tasks.Count == app.Live.Count
-            || (app.Before.Upgrade is { } upgrade && !app.Live.Exists(upgrade.IsOld));
-        if (isFree || stated.Versions == AppVersions.Mixed || (mayUpgrade && isOver))
-        {
-            return Ruling.Pass;
-        }
-
-        var problem =
-            DifferenceText.Describe(Describe(ProblemKind.VersionChanged, app, []), changed);
-        if (mayUpgrade || changed.Part is null)
-        {
-            var unfinished = Count(ProblemKind.UpgradeUnfinished, app, app.Live.Count) with
+            Tell = one => one.Timed(ProblemKind.WaitedForReturn) with
             {
-                Found = app.Live.Count - changed.Tasks.Count,
-            };
+                Question = Questions.OfWait(one.App.Name, one.App.Wanted.Least),
+            },
+        },
+    ];
 
-            return stated.Versions is not null
-                ? new(RulingKind.Owed, unfinished)
-                : Ask(unfinished, Questions.OfMixing(app.Name, AppVersions.Rolling));
-        }
-
-        // The task on a new agent may only seem to replace that of a lost one.
-        if (changed.Part == VersionPart.Name && stated is { Versions: null, Replicas: null }
-            && app.Before.IsOnEachAgent && app.Renamed.Count == 0 && IsOnEachAgent(app))
+    private static readonly Row[] OfLostAgent =
+    [
+        new("agent-failed-too", Unclear, "",
+            "A daemon has lacked a task for a quarter of the time limit, until that agent failed.")
         {
-            return Ask(problem, Questions.OfDaemon(app.Name, app.Wanted.Least));
-        }
+            Tell = one => one.Timed(ProblemKind.DaemonNotReplaced),
+        },
+    ];
 
-        // Grade may have taken a queue for services, whose next job then has an unlike name.
-        var mayBeJob = changed.Part == VersionPart.Name && stated.Replicas is null;
-        if (stated.Versions == AppVersions.Fixed || (Settings.HasRunUndisturbed && !mayBeJob))
+    private static readonly Row[] OfLateReplacement =
+    [
+        new("replaced-late", Slow, "",
+            "`web` gets its task back after the mock has asked about it.")
         {
-            return Fail(problem);
-        }
+            Tell = one => one.Timed(ProblemKind.ReplacedLate),
+        },
+    ];
 
-        return isOver && changed.Part != VersionPart.Name
-            ? new(RulingKind.Unclear, problem with { Question = Questions.OfUpgrade(app.Name) })
-            : Ask(problem, Questions.OfMixing(app.Name, AppVersions.Fixed));
-    }
+    private static readonly Row[] OfMore =
+    [
+        new("more-allowed", Pass, Replicas,
+            "`web` has more tasks, but was starting, or your condition, probe or total is met.")
+        {
+            When = one => one.Stated.Replicas is null && one.MayHaveMore,
+        },
+        new("more-than-stated", FailIfItLasts, Replicas,
+            "`web` has more tasks than you have stated.")
+        {
+            When = one => one.IsNumberStated,
+            Tell = one => one.Surplus(ProblemKind.TooManyTasks),
+        },
+        new("more-after-return", FailIfItLasts, Replicas,
+            "`web` has more tasks, since it has launched some for tasks that then came back.")
+        {
+            When = one => one.IsSurplusOfReturns || one.Facts.Settings.CountsServices,
+            Tell = one => one.Surplus(ProblemKind.TooManyTasks) with { Guess = Guess.SameTasks },
+        },
+        new("more", UnclearIfItLasts, Replicas, "`web` has more tasks, or `mail` is new.")
+        {
+            Tell = one => one.StaysOnEachAgent
+                ? one.AskOfDaemon(one.Surplus(ProblemKind.AppGrown))
+                : one.AskOfScaling(one.Surplus(ProblemKind.AppGrown)),
+        },
+    ];
 
-    private Ruling OfUnhealthy(ServiceDifference unhealthy, AppDesign stated)
+    private static readonly Row[] OfTwice =
+    [
+        new("twice-after-return", FailIfItLasts, "",
+            "`web-1` has come back, and runs beside its replacement.")
+        {
+            When = one => one.Tasks.Any(
+                task => ServiceDifferences.HasComeBack(task) && task.IsReplaced),
+            Tell = one => one.Tasks[^1].Replaces is { IsAmbiguous: true }
+                ? one.Surplus(ProblemKind.TooManyTasks)
+                : one.Describe(ProblemKind.WorkTwice),
+        },
+        new("twice-as-replica", Pass, Replicas,
+            "A second `web` may be the next replica, as at the start or with a higher `replicas`.")
+        {
+            When = one => one.MayRunTwice,
+        },
+        new("twice", FailIfItLasts, Replicas,
+            "One [piece of work](SELECTORS.md#pieces-of-work), such as `web-1`, runs twice.")
+        {
+            Tell = one => one.Describe(ProblemKind.WorkTwice) with { Guess = Guess.SameTasks },
+        },
+    ];
+
+    private static readonly Row[] OfReturned =
+    [
+        new("return-ended", Pass, "",
+            "A task has come back beside its replacement, and the framework has soon killed one.")
+        {
+            When = one => one.WasNoCopy || (one.WasCopyKilled && !one.HasCopyLasted),
+        },
+        new("return-ended-late", Slow, "",
+            "The framework has killed one of the two after a quarter of the time limit.")
+        {
+            When = one => one.WasCopyKilled,
+            Tell = one => one.DescribeCopy(ProblemKind.CopyLasted),
+        },
+        new("return-ended-by-failure", Unclear, "",
+            "The two have run side by side for 2 s or more, until another failure ended one.")
+        {
+            Tell = one => one.DescribeCopy(ProblemKind.CopyNotKilled),
+        },
+    ];
+
+    private static readonly Row[] OfCopied =
+    [
+        new("copy-explained", Pass, Restarts,
+            "A healthy task is copied, as without a failure, or a broken stream has hidden it.")
+        {
+            When = one => one.IsCopyExplained || one.MayRestart,
+        },
+        new("copy-forbidden", Fail, Restarts, "A healthy task is copied, which you have ruled out.")
+        {
+            When = one => one.Stated.ReplacesHealthyTasks is false,
+            Tell = one => one.Describe(ProblemKind.HealthyTaskCopied),
+        },
+        new("copy-at-start", Unclear, Replicas,
+            "A broken stream is followed by a second `db`, while the framework was still starting.")
+        {
+            When = one => one.MayBeStartingReplicas,
+            Tell = one => one.Describe(ProblemKind.HealthyTaskCopied) with
+            {
+                Question = Questions.OfScaling(one.App.Name, before: 1),
+            },
+        },
+        new("copy-after-interruption", Fail, Restarts,
+            "A healthy task is copied after only a broken stream, an agent's restart or a repeated "
+            + "update.")
+        {
+            When = one => one.IsOnlyInterrupted && !one.HasStatedHealth,
+            Tell = one => one.Describe(ProblemKind.HealthyTaskCopied) with
+            {
+                Guess = Guess.KeepsHealthyTasks,
+            },
+        },
+        new("copy-of-gang", Pass, FrameworkDesign.GangSizeKey,
+            "A gang launches its new tasks before it kills the old ones. While both run, `twice` "
+            + "decides.")
+        {
+            When = one => one.Copy.Length is null || one.IsCopyOfGang,
+        },
+        new("copy", Unclear, Restarts, "A healthy task was copied, and one of the two has ended.")
+        {
+            Tell = one => one.Describe(ProblemKind.HealthyTaskCopied) with
+            {
+                Question = Questions.OfRestart(one.App.Name),
+            },
+        },
+    ];
+
+    private static readonly Row[] OfKilled =
+    [
+        new("kill-explained", Pass, Gangs,
+            "A task is killed as you have stated, as without a failure, or for "
+            + "[a reason of the protocol](#reasons-to-kill-a-task).")
+        {
+            When = one => one.Kills.IsExplained || one.MayRestart,
+        },
+        new("kill-forbidden", Fail, Gangs, "Healthy tasks are killed, which you have ruled out.")
+        {
+            When = one => one.Kills.IsForbidden,
+            Tell = one => one.Kills.Describe(),
+        },
+        new("kill-without-launch", Pass, "",
+            "A healthy task is killed for good, so `fewer-after-kill` decides, or your condition "
+            + "still holds.")
+        {
+            When = one => one.Kills.IsLeftToOtherRow,
+        },
+        new("kill-after-interruption", Fail, Restarts,
+            "Healthy tasks are restarted, or all are killed, after only a broken stream, an "
+            + "agent's restart or a repeated update.")
+        {
+            When = one => one.Kills.IsOfForgottenTasks,
+            Tell = one => one.Kills.Describe() with { Guess = Guess.KeepsHealthyTasks },
+        },
+        new("kill", Unclear, Gangs,
+            "A healthy task is restarted. The gang of all apps counts, unless an app has its own "
+            + "size.")
+        {
+            Tell = one => one.Kills.Describe() with { Question = one.Kills.Ask() },
+        },
+    ];
+
+    private static readonly Row[] OfChanged =
+    [
+        new("version-allowed", Pass, Versions,
+            "Tasks have another [version](#what-is-compared), as you have stated, or since an "
+            + "earlier upgrade is over.")
+        {
+            When = one => one.MayDiffer || (one.MayUpgrade && one.IsUpgradeOver),
+        },
+        new("upgrade-stopped", FailIfItLasts, Versions,
+            "An upgrade that you have stated stops halfway.")
+        {
+            When = one => one.IsUpgrading && one.Stated.Versions is not null,
+            Tell = one => one.DescribeUpgrade(),
+        },
+        new("upgrade-unfinished", UnclearIfItLasts, Versions,
+            "An upgrade that began before the failure stops halfway.")
+        {
+            When = one => one.IsUpgrading,
+            Tell = one => one.DescribeUpgrade() with
+            {
+                Question = Questions.OfMixing(one.App.Name, AppVersions.Rolling),
+            },
+        },
+        new("version-forbidden", Fail, Versions,
+            "A task has another version, which you have ruled out.")
+        {
+            When = one => one.Stated.Versions == AppVersions.Fixed,
+            Tell = one => one.DescribeChange(),
+        },
+        new("version-of-all", Unclear, Versions, "All tasks of an app have another version.")
+        {
+            When = one => one.IsUpgradeOver && one.Difference.Path != TaskFields.Name,
+            Tell = one => one.DescribeChange() with
+            {
+                Question = Questions.OfUpgrade(one.App.Name),
+            },
+        },
+        new("version", UnclearIfItLasts, Versions,
+            "A new task has another version, the own value of another task, or "
+            + "[an unlike name](#a-task-with-a-new-name).")
+        {
+            Tell = one => one.DescribeChange() with
+            {
+                Question = Questions.OfMixing(one.App.Name, AppVersions.Fixed),
+            },
+        },
+    ];
+
+    private static readonly Row[] OfUnhealthy =
+    [
+        new("unhealthy-forbidden", FailIfItLasts, Health,
+            "A task stays unhealthy, which you have ruled out.")
+        {
+            When = one => one.Stated.KeepsUnhealthyTasks is false,
+            Tell = one => one.DescribeUnhealthy(),
+        },
+        new("unhealthy-allowed", Pass, Health,
+            "A task stays unhealthy, but your condition or probe is met.")
+        {
+            When = one => one.HasStatedHealth,
+        },
+        new("unhealthy", UnclearIfItLasts, Health, "A task stays unhealthy.")
+        {
+            Tell = one => one.DescribeUnhealthy() with
+            {
+                Question = Questions.OfUnhealthy(one.App.Name),
+            },
+        },
+    ];
+
+    private static readonly Row[] OfCrowded =
+    [
+        new("spread-lost", Unclear, Versions,
+            "Each task had its own agent. A replacement shares one, although the framework has "
+            + "declined a free agent just before.")
+        {
+            Tell = one => one.Describe(ProblemKind.SpreadLost) with
+            {
+                Question = Questions.OfSpread(one.App.Name),
+            },
+        },
+    ];
+
+    private static readonly Row[] OfMoved =
+    [
+        new("data-gone", Pass, "", "A task starts on a new volume, since the old agent is gone.")
+        {
+            When = one => one.IsDataGone,
+        },
+        new("data-moved", Unclear, AppDesign.MovesDataKey,
+            "A task starts on a new volume, since the agent of the old one was away.")
+        {
+            When = one => one.WasHomeAway || one.Stated.MovesData is false,
+            Tell = one => one.DescribeMove(ProblemKind.DataMoved) with
+            {
+                Question = Questions.OfMove(one.App.Name),
+            },
+        },
+        new("data-dropped", Unclear, Versions,
+            "A task starts on a new volume, although the agent of the old one was there all along.")
+        {
+            Tell = one => one.DescribeMove(ProblemKind.DataDropped) with
+            {
+                Question = Questions.OfScratch(one.App.Name),
+            },
+        },
+    ];
+
+    private static readonly Row[] OfLeaked =
+    [
+        new("reservation-leaked", UnclearIfItLasts, Versions,
+            "The framework has reserved more, and leaves reservations or volumes unused on an "
+            + "active agent.")
+        {
+            Tell = one => one.DescribeLeak() with { Question = Questions.OfSpares(one.App.Name) },
+        },
+    ];
+
+    private static readonly Row[] OfUnknown =
+    [
+        new("too-many-allowed", Pass, Restarts,
+            "The kills and copies exceed [the mock's limits](LIMITS.md#what-verdicts-remember), "
+            + "but you allow them.")
+        {
+            When = one => one.HasStatedHealth || one.MayRestartAllKilled,
+        },
+        new("too-many", Unclear, "", "The kills and copies exceed the mock's limits.")
+        {
+            Tell = one => one.Describe(ProblemKind.AccountFull),
+        },
+    ];
+
+    public static OrderedDictionary<DifferenceKind, Row[]> Rows { get; } = new()
     {
-        var problem = Describe(ProblemKind.TaskUnhealthy, unhealthy.App, unhealthy.Tasks) with
-        {
-            Found = unhealthy.Tasks.Count,
-        };
+        [DifferenceKind.Fewer] = OfFewer,
+        [DifferenceKind.Waited] = OfWaited,
+        [DifferenceKind.LostAgent] = OfLostAgent,
+        [DifferenceKind.ReplacedLate] = OfLateReplacement,
+        [DifferenceKind.More] = OfMore,
+        [DifferenceKind.Twice] = OfTwice,
+        [DifferenceKind.Returned] = OfReturned,
+        [DifferenceKind.Copied] = OfCopied,
+        [DifferenceKind.Killed] = OfKilled,
+        [DifferenceKind.Changed] = OfChanged,
+        [DifferenceKind.Unhealthy] = OfUnhealthy,
+        [DifferenceKind.Crowded] = OfCrowded,
+        [DifferenceKind.Moved] = OfMoved,
+        [DifferenceKind.Leaked] = OfLeaked,
+        [DifferenceKind.Unknown] = OfUnknown,
+    };
 
-        return stated.KeepsUnhealthyTasks switch
-        {
-            true => Ruling.Pass,
-            false => new(RulingKind.Owed, problem),
-            null when HasStatedHealth => Ruling.Pass,
-            null => Ask(problem, Questions.OfUnhealthy(unhealthy.App.Name)),
-        };
-    }
-
-    /// <summary>Whether another row, or Mesos's protocol, explains a kill.</summary>
-    private bool IsExplained(ServiceKill kill, AppState app, AppDesign stated)
+    public static Ruling Rule(ServiceDifference difference, ServiceFacts facts)
     {
-        // A broken stream hides a launch, but explains none that nothing had called for.
-        var wasUncalledFor = kill.Task is { Replaces: null, Marks.IsLaunchedAmidFailure: true }
-            && !Baseline.MayGrow && !Account.MayBeMisledAbout(kill.Task, Cluster);
-        var isStray = kill.WasStuck || (IsNew(kill.Task) && kill.MayBeUnaware && !wasUncalledFor)
-            || (Baseline.MayGrow && app.Before.Tasks is []);
-        var isOfCopy = kill.Copy is { Newer.Marks.IsLaunchedAmidFailure: true }
-            && app.Before.HasOwnNames
-            && TaskVersion.AreSame(kill.Copy.Older, kill.Copy.Newer);
-        var mayUpgrade = stated.ReplacesHealthyTasks is not false
-            || stated.Versions > AppVersions.Fixed;
-
-        return !kill.IsAmidFailure || isStray || isOfCopy || (mayUpgrade && IsUpgraded(kill, app));
-    }
-
-    /// <summary>An app that has long had its tasks does not start because another one does.
-    /// </summary>
-    public bool MayBeStarting(AppState app) => Baseline.MayGrow
-        && (Baseline.Apps.Count == 1 || app.Before.Tasks is not [.., var newest]
-            || Baseline.At - newest.LaunchedAt
-                < 2 * Steadiness.LearningTime * Cluster.Clock.Speed);
-
-    private bool IsPrompt(ServiceKill kill) =>
-        kill.Task.ReplacedAt - kill.At < Steadiness.LearningTime * Cluster.Clock.Speed;
-
-    /// <summary>Whether a task had not run yet at the baseline.</summary>
-    private bool IsNew(ClusterTask task) =>
-        task.LaunchedAt >= Baseline.At || !(task.RanAt <= Baseline.At);
-
-    private static bool IsUpgraded(ServiceKill kill, AppState app) =>
-        (app.Before.Upgrade is { } upgrade && (upgrade.IsOld(kill.Task) || !kill.Task.IsReplaced))
-        || (app.HasNewVersion && app.Before.Versions.FindChange(kill.Task) is null);
-
-    /// <summary>Whether the framework restarts healthy tasks of an app by design.</summary>
-    private bool MayRestart(AppState app, AppDesign stated) =>
-        Settings.MayReplaceTasks
-        || (stated.ReplacesHealthyTasks ?? RestartedApps.Contains(app.Name));
-
-    /// <summary>Whether a statement allows the kills and copies that fill the account.</summary>
-    private bool MayRestartAllKilled() => Account.FullApps.All(
-        app => Design.Of(app).ReplacesHealthyTasks is true);
-
-    private bool IsOnEachAgent(AppState app) => app.IsOnEach(Cluster.AgentTable.All);
-
-    private static Ruling Ask(Problem problem, Question question) =>
-        new(RulingKind.UnclearIfItLasts, problem with { Question = question });
-
-    private Problem Count(ProblemKind kind, AppState app, int expected) =>
-        Describe(kind, app, []) with
+        var rows = Rows[difference.Kind];
+        var stated = facts.Design.Of(difference.App.Name);
+        var ruling = Ruling.Of(rows, new(difference, stated, facts));
+        if (ruling is { Problem: { } problem, IsBlame: true } && stated != AppDesign.None)
         {
-            Found = kind == ProblemKind.TooManyTasks ? app.Running : expected - app.Lack,
-            Expected = expected,
-            Detail = kind == ProblemKind.TooManyTasks && app.Running < Running ? app.Name : "",
-        };
+            var unstated = Ruling.Of(rows, new(difference, AppDesign.None, facts)).Problem;
+            return ruling with { Problem = problem.RestingOn(unstated) };
+        }
 
-    private Problem Describe(ProblemKind kind, AppState app, IReadOnlyList<ClusterTask> tasks) =>
-        new Problem(kind, Framework.Info.Name) { App = app.Name }
-            .About([.. tasks.Take(NamesMax).Select(task => task.Label)]);
+        // A difference that a "yes" allows need not be waited for.
+        return ruling.Problem?.WithAnswer(facts.Design) is null
+            ? ruling with { Problem = null }
+            : ruling;
+    }
 }

@@ -5,8 +5,8 @@ namespace MesosMock.Observing.Judging;
 /// <summary>The limits by which a framework is judged steady; all times are real.</summary>
 internal static class Steadiness
 {
-    /// <summary>With more tasks than this, the judge compares only task counts, since identifying
-    /// each task's work would slow the cluster.</summary>
+    /// <summary>With more tasks than this, only a task's name says which work it does, since
+    /// reading all ids would slow the cluster.</summary>
     public const int CensusTasksMax = 5_000;
 
     /// <summary>How long a framework must stay unchanged before the judge learns its replica count.
@@ -63,9 +63,13 @@ internal record JudgeSettings
     /// </summary>
     public virtual bool IsOneTest => false;
 
-    /// <summary>Whether a run without failures has shown that the framework changes nothing by
-    /// itself.</summary>
+    /// <summary>Whether a run without failures has shown that the framework keeps its numbers of
+    /// tasks.</summary>
     public virtual bool HasRunUndisturbed => false;
+
+    /// <summary>Whether the test itself decides when jobs come or end, so that their flow says
+    /// nothing.</summary>
+    public bool SetsFlow { get; init; }
 
     /// <summary>Whether the caller is finding out how many services the framework keeps, so that
     /// any further one is a problem.</summary>

@@ -14,7 +14,7 @@ internal sealed record TaskCopy(
 /// <summary>Lists the tasks behind a judge's finding that work runs twice.</summary>
 internal static class TaskCopies
 {
-    /// <summary>The most tasks that are listed.</summary>
+    /// <summary>The most tasks that are listed. One more shows that there are others.</summary>
     public const int CopiesMax = 1_000;
 
     /// <param name="judge">The judge.</param>
@@ -29,7 +29,7 @@ internal static class TaskCopies
             from task in work.Item
             select new TaskCopy(
                 task.Framework.Id, task.Id, task.Agent.Id, task.Info.Name, work.Index);
-        return [.. copies.Take(CopiesMax)];
+        return [.. copies.Take(CopiesMax + 1)];
     }
 
     private static IEnumerable<List<ClusterTask>> FindNamed(Judge judge)

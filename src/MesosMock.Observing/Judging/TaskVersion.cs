@@ -1,40 +1,15 @@
-using System.Text.RegularExpressions;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Observing.Judging;
 
-/// <summary>A part of a task that says what it runs.</summary>
-internal enum VersionPart
+/// <summary>The versions that an app's tasks had at a baseline: their <see cref="TaskFields"/>.
+/// What has varied among them may vary in a later task.</summary>
+internal sealed class TaskVersion(IReadOnlyList<ClusterTask> tasks)
 {
-    Image,
-    Command,
-    Uris,
-    Environment,
-    Executor,
-    Labels,
-    User,
-    Volumes,
-    HealthCheck,
-
-    /// <summary>Only for a task that runs in the place of one with another name.</summary>
-    Name,
-}
-
-/// <summary>The versions that an app's tasks had at a baseline. A task's own name, ids, host and
-/// ports are no part of its version.</summary>
-internal sealed partial class TaskVersion(IReadOnlyList<ClusterTask> tasks)
-{
-    // A large app is known by its oldest and its newest tasks.
+    // A large app is first compared with its oldest and its newest tasks.
     private const int SamplesMax = 32;
-    private const int TextLengthMax = 4_000;
-    private const int NameLengthMax = 4;
 
-    // A shorter name, such as "a", may be any part of a command.
-    private const int OwnWordLengthMin = 3;
-
-    private static readonly VersionPart[] Parts = Enum.GetValues<VersionPart>()[..^1];
-
-    private readonly Dictionary<VersionPart, Values> _values = [];
+    private readonly Dictionary<(string Path, bool IsOfAll), Values> _values = [];
 
     private List<ClusterTask> Samples => field ??=
     [
@@ -43,159 +18,174 @@ internal sealed partial class TaskVersion(IReadOnlyList<ClusterTask> tasks)
             .OrderBy(task => task.LaunchedAt),
     ];
 
-    /// <returns>Empty for a part that the task lacks.</returns>
-    public static string TextOf(ClusterTask task, VersionPart part) => part switch
-    {
-        VersionPart.Image => WorkLikeness.ImageOf(task),
-        VersionPart.Command => TextOf(task.Info.Command),
-        VersionPart.Uris => Join(task.Info.Command?.Uris.Select(uri => uri.Value)),
-        VersionPart.Environment => Join(task.Info.Command?.Environment?.Variables.Select(
-            variable => $"{variable.Name}={variable.Value}")),
-        VersionPart.Executor => TextOf(task.Info.Executor?.Command),
-        VersionPart.Labels =>
-            Join(task.Info.Labels?.Items.Select(label => $"{label.Key}={label.Value}")),
-        VersionPart.User => task.Info.Command?.User ?? "",
-        VersionPart.Volumes =>
-            Join(task.Info.Container?.Volumes.Select(volume => volume.ContainerPath)),
-        VersionPart.HealthCheck => $"{task.Info.HealthCheck?.Type}",
-        _ => task.Info.Name,
-    };
+    // The state of a cluster has only the images of its tasks.
+    private bool KnowsOnlyImages => Samples.Exists(sample => sample.IsInherited);
+
+    private List<string> Paths => field ??=
+        [.. Sort(Samples.SelectMany(sample => TaskFields.Of(sample).Paths).Distinct())];
+
+    /// <summary>The fields in which each task had a text of its own, such as a shard.</summary>
+    private List<string> OwnPaths => field ??= Samples.Count < 2 || KnowsOnlyImages
+        ? []
+        : Paths.FindAll(path => !TaskFields.IsImage(path)
+            && IsOwn(ValuesOf(path, isOfAll: false)) && IsOwn(ValuesOf(path, isOfAll: true)));
 
     /// <summary>The first word of a command; a job's arguments may differ at each try.</summary>
-    public static string ProgramOf(TaskInfo task) => TextOf(task.Command).Split(' ', count: 2)[0];
-
-    public static bool AreSamePrograms(string first, string second) =>
-        HideIds(first) == HideIds(second);
+    public static string ProgramOf(TaskInfo task) =>
+        task.Command is { } command ? LargeTasks.DigestOf(command).Split([' ', '\n'], 2)[0] : "";
 
     public static bool AreSame(ClusterTask first, ClusterTask second) =>
-        Parts.All(part => Exact(first, part) == Exact(second, part));
+        TaskFields.Of(first).Paths.Union(TaskFields.Of(second).Paths).All(
+            path => TaskFields.Of(first)[path].Exact == TaskFields.Of(second)[path].Exact);
 
-    /// <returns>Null if the task has a version of the baseline.</returns>
-    public VersionPart? FindChange(ClusterTask task)
+    /// <returns>The first field in which a task has no version of the baseline; null for none.
+    /// </returns>
+    public string? FindChange(ClusterTask task) => FindChanges(task).FirstOrDefault();
+
+    /// <summary>The same for a retry, whose arguments and data may differ at each try.</summary>
+    public string? FindChangeOfRetry(ClusterTask retry) => FindChanges(retry).FirstOrDefault(
+        path => path == TaskFields.Command
+            ? TaskFields.HideIds(ProgramOf(retry.Info))
+                != TaskFields.HideIds(ProgramOf(tasks[0].Info))
+            : path is not (TaskFields.Arguments or TaskFields.Data));
+
+    /// <summary>Finds a replacement that has the own value of another live task, such as its shard.
+    /// </summary>
+    /// <param name="replacements">The tasks that were launched for lost ones.</param>
+    /// <param name="live">All tasks that the app wants.</param>
+    /// <returns>Null for none.</returns>
+    public (ClusterTask Task, string Path, ClusterTask Owner)? FindTakenValue(
+        List<ClusterTask> replacements, List<ClusterTask> live)
     {
-        // The state of a cluster has only the images of its tasks.
-        var parts = Samples.Exists(sample => sample.IsInherited) ? Parts[..1] : Parts;
-
-        return Samples is []
-            ? null
-            : parts.Where(IsChanged).Cast<VersionPart?>().FirstOrDefault();
-
-        bool IsChanged(VersionPart part) =>
-            !Knows(task, part) || (part == VersionPart.Command && HasCommandOfOther(task));
-    }
-
-    /// <summary>Finds a part in which all later tasks differ from the earlier ones, as amid an
-    /// upgrade.</summary>
-    /// <returns>Null without such a part.</returns>
-    public VersionSplit? FindSplit()
-    {
-        foreach (var part in Samples.Exists(sample => sample.IsInherited) ? [] : Parts)
+        foreach (var path in replacements is [] ? [] : OwnPaths)
         {
-            var texts = Samples.ConvertAll(task => Exact(task, part));
-            var firstNew = texts.FindIndex(text => text != texts[0]);
-            if (firstNew > 0 && texts.Skip(firstNew).All(text => text == texts[firstNew]))
+            var owners = live.ToLookup(task => TaskFields.Of(task)[path].Exact);
+            foreach (var task in replacements)
             {
-                return new(part, texts[0], Samples[0].LaunchedAt, Samples[firstNew].LaunchedAt);
+                var owner = owners[TaskFields.Of(task)[path].Exact].FirstOrDefault(
+                    other => other.Replica != task.Replica && other.LaunchedAt <= task.LaunchedAt);
+                if (owner is not null)
+                {
+                    return (task, path, owner);
+                }
             }
         }
 
         return null;
     }
 
-    public static string Exact(ClusterTask task, VersionPart part) =>
-        part == VersionPart.Image
-            ? TextOf(task, part)
-            : IdOrPort().Replace(WithoutOwnWords(task, part), "*");
-
-    private static string Rough(ClusterTask task, VersionPart part) =>
-        part == VersionPart.Image
-            ? TextOf(task, part)
-            : WordWithDigit().Replace(Exact(task, part), HideId);
-
-    private static string HideIds(string text) =>
-        WordWithDigit().Replace(IdOrPort().Replace(text, "*"), "*");
-
-    private static string HideId(Match word) => IsName(word.Value) ? word.Value : "*";
-
-    /// <summary>A short word that begins with a letter, such as v2 or s3, is no id.</summary>
-    private static bool IsName(string word) =>
-        word.Length <= NameLengthMax && char.IsLetter(word[0]);
-
-    private static string WithoutOwnWords(ClusterTask task, VersionPart part)
+    /// <summary>Finds a field in which all later tasks differ from the earlier ones, as amid an
+    /// upgrade.</summary>
+    /// <returns>Null without such a field.</returns>
+    public VersionSplit? FindSplit()
     {
-        var text = TextLengths.Clip(TextOf(task, part), TextLengthMax);
-        string[] words = [task.Id.Value, task.Info.Name, task.Agent.Id.Value, task.Agent.Hostname];
-
-        return words.Where(word => word.Length >= OwnWordLengthMin)
-            .Aggregate(text, (rest, word) => rest.Replace(word, "*", StringComparison.Ordinal));
-    }
-
-    private static string TextOf(CommandInfo? command) =>
-        command is null ? "" : LargeTasks.DigestOf(command);
-
-    private static string Join(IEnumerable<string>? items) =>
-        string.Join(' ', (items ?? []).Order(StringComparer.Ordinal));
-
-    // A UUID, a hash, or a number as long as a port or a time.
-    [GeneratedRegex(@"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|\b[0-9a-f]{6,}\b|[0-9]{4,}")]
-    private static partial Regex IdOrPort();
-
-    [GeneratedRegex(@"\b[a-zA-Z]*[0-9]\w*")]
-    private static partial Regex WordWithDigit();
-
-    private bool Knows(ClusterTask task, VersionPart part)
-    {
-        if (!_values.TryGetValue(part, out var known))
+        foreach (var path in KnowsOnlyImages ? [] : Paths)
         {
-            known = new(
-                [.. Samples.Select(sample => TextOf(sample, part))],
-                [.. Samples.Select(sample => Exact(sample, part))],
-                [.. Samples.Select(sample => Rough(sample, part))]);
-            _values[part] = known;
+            var texts = Samples.ConvertAll(task => TaskFields.Of(task)[path].Exact);
+            var firstNew = texts.FindIndex(text => text != texts[0]);
+            if (firstNew > 0 && texts.Skip(firstNew).All(text => text == texts[firstNew]))
+            {
+                return new(path, texts[0], Samples[0].LaunchedAt, Samples[firstNew].LaunchedAt);
+            }
         }
 
-        if (known.Plain.Contains(TextOf(task, part)) || known.Exact.Contains(Exact(task, part)))
+        return null;
+    }
+
+    private static IEnumerable<string> Sort(IEnumerable<string> paths) => paths
+        .OrderBy(path => !TaskFields.IsImage(path))
+        .ThenBy(path => path != TaskFields.Command)
+        .ThenBy(path => path, StringComparer.Ordinal);
+
+    private static bool IsOwn(Values values) =>
+        values.Exact.Count == values.Tasks && !values.HasNumber && !values.IsAbsentOnce;
+
+    /// <summary>Most replacements differ only in their ids, which shows without reading them.
+    /// </summary>
+    private static bool HasSameInfo(ClusterTask task, ClusterTask old) =>
+        task.Role == old.Role && task.Executor?.Info == old.Executor?.Info
+        && old.Info == task.Info with
+        {
+            Name = old.Info.Name,
+            TaskId = old.Id,
+            AgentId = old.Info.AgentId,
+        };
+
+    private IEnumerable<string> FindChanges(ClusterTask task)
+    {
+        if (Samples is [] || HasSameInfo(task, Samples[0]))
+        {
+            return [];
+        }
+
+        var fields = TaskFields.Of(task);
+        return Sort(Paths.Union(fields.Paths).Where(IsChanged));
+
+        bool IsChanged(string path) => (!KnowsOnlyImages || TaskFields.IsImage(path))
+            && !Knows(fields[path], path, ValuesOf(path, isOfAll: false))
+            && !Knows(fields[path], path, ValuesOf(path, isOfAll: true));
+    }
+
+    private Values ValuesOf(string path, bool isOfAll)
+    {
+        if (!_values.TryGetValue((path, isOfAll), out var known))
+        {
+            var all = (isOfAll ? tasks.Where(task => !task.IsShortened) : Samples)
+                .Select(task => TaskFields.Of(task)[path])
+                .ToList();
+            known = new(
+                all.Count,
+                [.. all.Select(value => value.Plain)],
+                [.. all.Select(value => value.Exact)],
+                [.. all.Select(value => value.Rough)])
+            {
+                HasNumber = all.Exists(value => value.IsNumber),
+            };
+            _values[(path, isOfAll)] = known;
+        }
+
+        return known;
+    }
+
+    private static bool Knows(FieldValue value, string path, Values known)
+    {
+        if (known.Plain.Contains(value.Plain) || known.Exact.Contains(value.Exact))
         {
             return true;
         }
 
-        // If the app's tasks have differed all along, or it had only one, numbers may differ.
-        var hasInstances = known.Exact.Count > 1 || Samples.Count == 1;
-        var hasOwnValues = known.Rough.Count == Samples.Count && Samples.Count > 1
-            && (part > VersionPart.Command || tasks.Count > Samples.Count);
-
-        return hasOwnValues || (hasInstances && known.Rough.Contains(Rough(task, part)));
-    }
-
-    /// <summary>If each task had a command of its own, such as "serve --shard 1", a replacement
-    /// must not have that of a task that still runs.</summary>
-    private bool HasCommandOfOther(ClusterTask task)
-    {
-        if (task.Replaces is null || _values[VersionPart.Command].Exact.Count < Samples.Count)
+        var hasVaried = known.Exact.Count > 1;
+        if (value == FieldValue.Absent || value.IsNumber)
         {
-            return false;
+            return value.IsNumber && hasVaried;
         }
 
-        var command = Exact(task, VersionPart.Command);
-
-        return Samples.Exists(other => other is { OverAt: null, IsKillAsked: false }
-            && other.Replica != task.Replica && other.Info.Name != task.Info.Name
-            && other.LaunchedAt < task.LaunchedAt && Exact(other, VersionPart.Command) == command);
+        // If the app's tasks have differed all along, or it had only one, numbers may differ.
+        var hasOwnValues = known.Rough.Count == known.Tasks && hasVaried
+            && (!TaskFields.IsProgram(path) || known.Tasks > 2 * SamplesMax);
+        var hasInstances = hasVaried || known.Tasks == 1;
+        return hasOwnValues || (hasInstances && known.Rough.Contains(value.Rough));
     }
 
+    /// <summary>What some tasks had in one field.</summary>
     private sealed record Values(
-        HashSet<string> Plain, HashSet<string> Exact, HashSet<string> Rough);
+        int Tasks, HashSet<string> Plain, HashSet<string> Exact, HashSet<string> Rough)
+    {
+        public bool HasNumber { get; init; }
+
+        public bool IsAbsentOnce => Exact.Contains(FieldValue.Absent.Exact);
+    }
 }
 
 /// <summary>An app has an older and a newer version side by side.</summary>
-/// <param name="Part">Where they differ.</param>
-/// <param name="Old">That part of the older version.</param>
+/// <param name="Path">The field in which they differ.</param>
+/// <param name="Old">That field of the older version.</param>
 /// <param name="OldAt">When its first task was launched.</param>
 /// <param name="NewAt">When the first task of the newer version was launched.</param>
-internal sealed record VersionSplit(VersionPart Part, string Old, Instant OldAt, Instant NewAt)
+internal sealed record VersionSplit(string Path, string Old, Instant OldAt, Instant NewAt)
 {
     /// <summary>Whether the framework had killed a task of the older version.</summary>
     public bool HasKilled { get; init; }
 
-    public bool IsOld(ClusterTask task) => TaskVersion.Exact(task, Part) == Old;
+    public bool IsOld(ClusterTask task) => TaskFields.Of(task)[Path].Exact == Old;
 }

@@ -160,7 +160,11 @@ internal abstract class FrameworkRule : LintRule
 /// <summary>A call that the linter expects from a framework, and that is not overdue yet.</summary>
 /// <param name="Entry">The journal entry at which the obligation began.</param>
 /// <param name="Text">The obligation in words, with the time so far and the limit.</param>
-internal sealed record Owed(long Entry, string Text);
+internal sealed record Owed(long Entry, string Text)
+{
+    /// <summary>Whether the finding will be an error, which fails a test.</summary>
+    public bool IsError { get; init; }
+}
 
 /// <summary>A lint rule about attempts to subscribe. These may have no framework id, so each
 /// framework name has an instance.</summary>

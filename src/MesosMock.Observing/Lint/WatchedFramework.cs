@@ -167,7 +167,10 @@ internal sealed class WatchedFramework
     }
 
     public IEnumerable<Owed> FindOwed() => Stream is { } stream
-        ? _rules.Select(rule => rule.FindOwed(stream)).OfType<Owed>()
+        ? from rule in _rules
+          let owed = rule.FindOwed(stream)
+          where owed is not null && !Findings.IsIgnored(rule.Info, Name)
+          select owed with { IsError = rule.FindTimeToError(stream) is not null }
         : [];
 
     /// <summary>Whether a rule may yet report that the framework is too late. Any rule may while it

@@ -188,6 +188,11 @@ internal sealed record ActionStory(long Sequence, Instant Time, string Line, str
     /// many failures.</summary>
     public bool IsDisturbed => Outcome == StoryOutcome.Disturbed && VerdictSoFar is null;
 
+    /// <summary>What the user can answer to decide the verdict, also while the story's cause goes
+    /// on; null for nothing.</summary>
+    public Question? Question =>
+        VerdictSoFar == Verdict.Unclear ? Judgement?.Difference?.Question : Judgement?.Question;
+
     public StoryId Id => new(Sequence, Time);
 
     /// <summary>The real time that the framework still has to end its problem; null without a

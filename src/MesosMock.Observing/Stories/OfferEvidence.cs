@@ -1,3 +1,5 @@
+using CallType = MesosMock.Protocol.V1.Scheduler.CallType;
+
 namespace MesosMock.Observing.Stories;
 
 /// <summary>What a framework has done about offers while one of its tasks or jobs was missing. Each
@@ -18,8 +20,10 @@ internal sealed class OfferEvidence
     private readonly Observers _observers;
     private readonly Instant _since;
     private readonly long _offersBefore;
+    private readonly (long Revives, long Launches) _before;
     private readonly OfferTally _declined = new();
     private readonly OfferTally _expired = new();
+    private (Instant At, long Reconciles)? _lostLaunch;
     private Instant? _suppressedAt;
     private Instant? _filteredAt;
     private Instant? _heldAt;
@@ -31,6 +35,7 @@ internal sealed class OfferEvidence
         _observers = observers;
         _since = observers.Cluster.Now;
         _offersBefore = framework.Metrics.OffersSent - framework.Offers.Count;
+        _before = (framework.Metrics.Calls(CallType.Revive), framework.Launches);
     }
 
     /// <summary>The facts at the last poll.</summary>
@@ -112,8 +117,16 @@ internal sealed class OfferEvidence
     {
         var suppressed = _framework.Roles.Find(role => role.IsSuppressed && IsOfMissing(role));
         _suppressedAt = suppressed is null ? null : _suppressedAt ?? Cluster.Now;
+        var ofLostLaunch = DescribeLostLaunch();
         if (Cluster.Now - _since < Patience && judgement.Verdict != Verdict.Fail)
         {
+            return;
+        }
+
+        // The framework believes in that launch, so no offer would help.
+        if (ofLostLaunch is { } lost)
+        {
+            Facts = [lost];
             return;
         }
 
@@ -134,7 +147,12 @@ internal sealed class OfferEvidence
             facts.Add((suppressedAt, $"{words.Text}; {words.Advice}"));
         }
 
-        AddLongFilters(facts);
+        // Filters keep nothing from a framework that keeps reviving, or launches other tasks.
+        if (_framework.Metrics.Calls(CallType.Revive) <= _before.Revives + 1
+            && _framework.Launches == _before.Launches)
+        {
+            AddLongFilters(facts);
+        }
 
         // A fault may have kept the offers from the framework, or its answers from the master.
         if (judgement.Doubt is null)
@@ -150,15 +168,30 @@ internal sealed class OfferEvidence
         Facts = facts;
     }
 
+    /// <returns>Null unless a fault has lost the launch of a replacement, and the framework has not
+    /// asked about it.</returns>
+    private (Instant At, string Text)? DescribeLostLaunch()
+    {
+        var lostAt = Cluster.Faults.Rules.Where(rule => rule.Fault is LaunchLost)
+            .Max(rule => rule.LastHitOf(_framework));
+        if (lostAt is not { } at || at < (_missing?.OverAt ?? _since))
+        {
+            return null;
+        }
+
+        var reconciles = _framework.Metrics.Calls(CallType.Reconcile);
+        _lostLaunch = _lostLaunch?.At == at ? _lostLaunch : (at, reconciles);
+        return _lostLaunch.Value.Reconciles == reconciles
+            ? (at, $"{Name} launched a task; that launch was lost, and it has not reconciled since")
+            : null;
+    }
+
     private bool IsOfMissing(RoleSubscription role) =>
         _missing is null || _missing.Role == role.Role;
 
     /// <summary>Without a known task, every offer counts.</summary>
     private bool Fits(RoleSubscription role, Agent agent, ResourceSet offered) => _missing is null
-        || (IsOfMissing(role)
-            && (Obstacles.HomeOf(_missing) ?? agent) == agent
-            && offered.Contains(Obstacles.SizeOf(_missing))
-            && offered.Contains(ResourceQuantities.CountOf(_missing.Resources)));
+        || (IsOfMissing(role) && Obstacles.Fits(_missing, agent, offered));
 
     /// <summary>Such as <c>12 offers that fit cache-0 (S0, S1, S2)</c>.</summary>
     private string Describe(OfferTally offers)

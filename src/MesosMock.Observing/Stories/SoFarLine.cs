@@ -27,16 +27,17 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
         OngoingFailures? others)
     {
         var verdict = decision.Judgement.Verdict;
-        if (facts.FrameworkEnd is not null || decision.HasMistake || verdict == Verdict.Fail
+        var hasOnlyMistake = decision.HasMistake && facts.Problem is null;
+        if (facts.FrameworkEnd is not null || hasOnlyMistake || verdict == Verdict.Fail
             || decision.Recovery.State == StoryState.Missed)
         {
             return null;
         }
 
-        var isBlamed = decision.Outcome == StoryOutcome.Disturbed
+        var isBlamed = decision.Recovery.Outcome == StoryOutcome.Disturbed
             && others is null or { Problem: not null, Doubt: null };
-        var isUndecided = facts.Lasting is not null || facts.IsFollowed;
-        if (isUndecided && end.HasCountedFailures && difference is not null)
+        var goesOn = facts.Lasting is not null || (others is not null && facts.IsFollowed);
+        if (goesOn && end.HasCountedFailures && difference is not null)
         {
             // A problem that runs towards a failure matters more than the difference.
             var worse = isBlamed && facts.Problem is { AtWorst: null } problem ? problem : null;
@@ -45,7 +46,6 @@ internal sealed record SoFarLine(Verdict Verdict, string? Summary)
             return new(mild, text) { IsBlamed = isBlamed };
         }
 
-        var goesOn = facts.Lasting is not null || (others is not null && facts.IsFollowed);
         if (!goesOn || decision.Judgement.IsRemarkable || isBlamed)
         {
             return null;

@@ -422,7 +422,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Observers o
 
     /// <param name="owed">What the linter waits for; null for nothing.</param>
     /// <param name="ongoing">The failures of all stories; null unless some go on.</param>
-    public ActionStory View(string? owed, OngoingFailures? ongoing)
+    public ActionStory View(Owed? owed, OngoingFailures? ongoing)
     {
         var delay = cause.FindDelay();
         var planned = cause.FindPlannedStep();
@@ -443,13 +443,13 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Observers o
             Finding = Worst?.Severity,
             HasLapse = _lapse is not null,
         };
-        var decision = StoryVerdict.Decide(facts, mistakes, isCallOwed: owed is not null);
+        var decision = StoryVerdict.Decide(facts, mistakes, owed);
 
         var ofRecovery =
             Stops.Cause is { } kept ? new(kept) : text.Describe(decision.Recovery, facts);
         var line = new MistakeText(Worst, _lapse, head.Time, End.NamesOwner)
             .AddTo(ofRecovery, decision, End.HasCountedFailures)
-            ?? StoryEndText.AddOwed(ofRecovery, decision, owed);
+            ?? StoryEndText.AddOwed(ofRecovery, decision, owed?.Text);
         var soFar = SoFarLine.Find(decision, facts, End, text.DescribeDifference(), ongoing);
         line = text.Show(line, Stops.Cause is null ? soFar : null, facts);
         line = StoryEndText.AddNextDraw(line, draw, decision, facts);
@@ -591,7 +591,7 @@ internal sealed class StoryDraft(ActionStory head, StoryCause cause, Observers o
 
     /// <summary>What changes the snapshot of a story that is no longer recorded.</summary>
     private sealed record Pending(
-        string? Owed, string? Delay, PlannedStep? Planned, string? Countdown, Problem? Difference);
+        Owed? Owed, string? Delay, PlannedStep? Planned, string? Countdown, Problem? Difference);
 
     private sealed record CachedView(ActionStory Story, Pending Pending);
 }

@@ -9,6 +9,8 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Observers observ
 {
     private const int UnverifiedMax = 3;
 
+    // The judge's newest judgement, and the statements at that time.
+    private (Judgement Judgement, FrameworkDesign Design) _polled = (Verdicts.Open, new());
     private bool _isHarmed;
 
     // The differences that count whatever follows, also those that an answer allows.
@@ -167,9 +169,20 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Observers observ
         _passed = isLate ? Verdicts.Weaken(_passed) : _passed;
     }
 
-    /// <summary>Fails the story if the user's answer forbids one of its differences.</summary>
+    /// <summary>Judges the story again by the user's present statements.</summary>
     public void OnAnswer()
     {
+        Judgement = _polled.Judgement;
+        if (Judgement is { Verdict: Verdict.Fail, Problem.Unstated: { } asked }
+            && Cluster.Options.Design.Of(asked.App) != _polled.Design.Of(asked.App))
+        {
+            _differences = Verdicts.Merge([asked, .. _differences]);
+            _passed = _passed.HasRecovered ? _passed : Verdicts.Passed;
+            _isRecoveryFirm = true;
+            Running = "";
+            Judgement = Verdicts.Passed;
+        }
+
         if (Judgement.Verdict != Verdict.Fail
             && Differences.FirstOrDefault(one => one.IsFinal) is { } forbidden)
         {
@@ -228,6 +241,7 @@ internal sealed class StoryEnd(Instant start, StoryCause cause, Observers observ
     {
         var hadProblem = Problem is not null;
         Judgement = judgement;
+        _polled = (judgement, Cluster.Options.Design);
         Failures.OnPoll(isSteady: Problem is null && Difference is null);
         if (judgement.HasRecovered)
         {

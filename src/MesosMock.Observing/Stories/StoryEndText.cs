@@ -70,7 +70,7 @@ internal sealed class StoryEndText(
     /// <summary>Names the call that the linter still waits for.</summary>
     public static LastLine AddOwed(LastLine line, StoryDecision decision, string? owed)
     {
-        if (owed is null)
+        if (owed is null || decision.Judgement.IsAsked)
         {
             return line;
         }

@@ -85,9 +85,10 @@ internal sealed class StoryRecorder(Observers observers, Judges judges) : IInjec
             var allOwed = observers.Linter?.FindOwed() ?? [];
             var owedByStory = allOwed.ToLookup(
                 one => Causes.FindByEntry(one.Owed.Entry, hit => hit.Includes(one.Framework)),
-                one => one.Owed.Text);
+                one => one.Owed);
             return _stories.All.ConvertAll(
-                story => story.View(owedByStory[story].FirstOrDefault(), Polls.FindOngoing(story)));
+                story => story.View(
+                    owedByStory[story].MaxBy(owed => owed.IsError), Polls.FindOngoing(story)));
         }
     }
 

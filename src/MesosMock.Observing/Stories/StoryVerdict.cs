@@ -9,24 +9,25 @@ internal static class StoryVerdict
 
     /// <param name="facts">The failure, and the recovery from it.</param>
     /// <param name="circumstances">The framework's mistakes during the story.</param>
-    /// <param name="isCallOwed">Whether the linter still waits for a call of the framework.</param>
+    /// <param name="owed">The call that the linter still waits for; null for none.</param>
     public static StoryDecision Decide(
-        StoryFacts facts, Circumstances circumstances, bool isCallOwed)
+        StoryFacts facts, Circumstances circumstances, Owed? owed)
     {
         var recovery = DecideRecovery(facts);
         if (circumstances.HasMistake)
         {
             var weighed = Verdicts.Weigh(recovery.Judgement, circumstances);
 
-            // A warning settles nothing while a problem runs towards its time limit.
-            var mayFail = weighed.Judgement.Verdict == Verdict.Weak
-                && facts is { IsFollowed: true, Lasting: null, Newest.Doubt: null }
-                && facts.Problem is { EndsByItself: false };
-            var judgement = mayFail ? recovery.Judgement : weighed.Judgement;
+            // Weak means recovered, so a warning settles nothing while a problem lasts.
+            var isOpen = facts is { IsFollowed: true, Problem: not null }
+                && (facts.Lasting is not null || facts.Newest.Doubt is null);
+            var isWeak = weighed.Judgement.Verdict == Verdict.Weak;
+            var judgement = isWeak && isOpen ? recovery.Judgement : weighed.Judgement;
             return new(judgement, recovery) { HasMistake = true };
         }
 
-        return isCallOwed && recovery.IsOver
+        // A warning would change no question.
+        return owed is not null && recovery.IsOver && (owed.IsError || !recovery.Judgement.IsAsked)
             ? new(Verdicts.Open, recovery) { AwaitsCall = true }
             : new(recovery.Judgement, recovery);
     }
@@ -130,7 +131,8 @@ internal static class StoryVerdict
         var hasMoreToSee = facts.Lasting is not null || (isPass && isStepNear);
         if (hasMoreToSee && facts.FrameworkEnd is null)
         {
-            return steady with { Judgement = Verdicts.Open, AwaitsFailure = true };
+            var open = Verdicts.Open with { Differences = steady.Judgement.Differences };
+            return steady with { Judgement = open, AwaitsFailure = true };
         }
 
         if (!isPass)

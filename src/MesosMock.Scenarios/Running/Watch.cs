@@ -335,7 +335,7 @@ internal sealed class Watch(
         List<string> details = judgement.Doubt is { } doubt ? [$"unclear: {doubt.Text}"] : [];
         if (judgement.Differences is not [])
         {
-            details.AddRange(judgement.Differences.SelectMany(JudgementText.LinesOf));
+            details.AddRange(JudgementText.LinesOf(judgement.Differences));
         }
         else if (judgement.Verdict == Verdict.Weak)
         {

@@ -47,7 +47,7 @@ internal sealed class StoryHandlers(EndpointServices services)
         json.WriteBoolean("listed"u8, story.IsListed);
         json.WriteString("countdown"u8, story.Countdown);
 
-        var question = story.Judgement?.Question;
+        var question = story.Question;
         json.WriteString("question"u8, question?.Text);
         json.WriteString("if_yes"u8, question?.Yes.Line);
         json.WriteString("if_no"u8, question?.No.Line);

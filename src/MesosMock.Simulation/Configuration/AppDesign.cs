@@ -9,6 +9,7 @@ internal sealed record AppDesign
     public const string KeepsUnhealthyTasksKey = "keeps_unhealthy_tasks";
     public const string MaxAttemptsKey = "max_attempts";
     public const string ConstantFlowKey = "constant_flow";
+    public const string MovesDataKey = "moves_data";
 
     /// <summary>The name that stands for all apps.</summary>
     public const string All = "*";
@@ -57,6 +58,10 @@ internal sealed record AppDesign
     /// <summary>Whether new jobs keep coming, as many and as often as before.</summary>
     public bool? ConstantFlow { get; init; }
 
+    /// <summary>Whether a task may start on a new volume if the agent of its old one is away.
+    /// </summary>
+    public bool? MovesData { get; init; }
+
     /// <summary>These keys, and those of another design where these are not stated.</summary>
     public AppDesign Over(AppDesign other) => new()
     {
@@ -70,6 +75,7 @@ internal sealed record AppDesign
         RepeatsJobs = RepeatsJobs ?? other.RepeatsJobs,
         MaxAttempts = MaxAttempts ?? other.MaxAttempts,
         ConstantFlow = ConstantFlow ?? other.ConstantFlow,
+        MovesData = MovesData ?? other.MovesData,
     };
 
     /// <summary>The stated keys, each with its value in TOML.</summary>
@@ -87,6 +93,7 @@ internal sealed record AppDesign
             (FrameworkDesign.RepeatsJobsKey, TomlOf(RepeatsJobs)),
             (MaxAttemptsKey, MaxAttempts == AnyAttempts ? "\"any\"" : TomlOf(MaxAttempts)),
             (ConstantFlowKey, TomlOf(ConstantFlow)),
+            (MovesDataKey, TomlOf(MovesData)),
         ];
 
         foreach (var (key, value) in all)
@@ -112,29 +119,39 @@ internal sealed record AppDesign
 }
 
 /// <summary>How many tasks an app keeps running.</summary>
-/// <param name="Count">The number; null unless it is fixed.</param>
+/// <param name="Count">The number; null unless it is stated.</param>
 /// <param name="IsPerAgent">Whether the app has one task on each agent.</param>
-internal readonly record struct AppReplicas(int? Count, bool IsPerAgent = false)
+/// <param name="IsFixed">Whether it keeps as many tasks as before a failure.</param>
+internal readonly record struct AppReplicas(
+    int? Count, bool IsPerAgent = false, bool IsFixed = false)
 {
     private const string PerAgentWord = "per-agent";
+    private const string FixedWord = "fixed";
 
     /// <summary>The framework scales the app as it likes.</summary>
     public static AppReplicas Any => new(Count: null);
 
     public static AppReplicas PerAgent => new(Count: null, IsPerAgent: true);
 
+    public static AppReplicas Fixed => new(Count: null, IsFixed: true);
+
     public static TextType<AppReplicas> Type => field ??= new(
-        $"an integer from 0 to {FrameworkDesign.CountMax}, \"{PerAgentWord}\", \"{AppDesign.Any}\"",
+        $"an integer from 0 to {FrameworkDesign.CountMax}, \"{FixedWord}\", \"{PerAgentWord}\", "
+        + $"\"{AppDesign.Any}\"",
         Read)
     {
-        Words = [PerAgentWord, AppDesign.Any],
+        Words = [FixedWord, PerAgentWord, AppDesign.Any],
     };
+
+    /// <summary>Whether the number may change.</summary>
+    public bool Varies => Count is null && !IsFixed;
 
     /// <summary>The value without quotes.</summary>
     public string Text => this switch
     {
         { Count: { } count } => $"{count}",
         { IsPerAgent: true } => PerAgentWord,
+        { IsFixed: true } => FixedWord,
         _ => AppDesign.Any,
     };
 
@@ -142,9 +159,9 @@ internal readonly record struct AppReplicas(int? Count, bool IsPerAgent = false)
 
     private static string? Read(string text, out AppReplicas value)
     {
-        if (text is PerAgentWord or AppDesign.Any)
+        if (text is PerAgentWord or FixedWord or AppDesign.Any)
         {
-            value = text is PerAgentWord ? PerAgent : Any;
+            value = new(Count: null, IsPerAgent: text is PerAgentWord, IsFixed: text is FixedWord);
             return null;
         }
 
@@ -154,8 +171,8 @@ internal readonly record struct AppReplicas(int? Count, bool IsPerAgent = false)
     }
 }
 
-/// <summary>Whether the tasks of an app may get another name, image, command, environment or
-/// labels.</summary>
+/// <summary>Whether the tasks of an app may differ from those before a failure, in any field or in
+/// what they hold.</summary>
 internal enum AppVersions
 {
     Fixed,

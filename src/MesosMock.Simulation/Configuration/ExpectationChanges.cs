@@ -196,6 +196,9 @@ internal sealed record ExpectationKey(
             OfFact(
                 NameOf(AppDesign.ConstantFlowKey),
                 Writer<bool?>((keys, value) => keys with { ConstantFlow = value })),
+            OfFact(
+                NameOf(AppDesign.MovesDataKey),
+                Writer<bool?>((keys, value) => keys with { MovesData = value })),
         ];
 
         string NameOf(string key) => new AppKey(app, key).Path;

@@ -14,6 +14,10 @@ internal struct TaskMarks
     /// <summary>Whether a failure was under way at its launch.</summary>
     public bool IsLaunchedAmidFailure { get; set; }
 
+    /// <summary>Whether its framework had just declined an agent that fitted, and had no task of
+    /// its app.</summary>
+    public bool HasPassedOverAgent { get; set; }
+
     /// <summary>Whether its framework's health has counted the task's present failure.</summary>
     public bool IsFailureCounted { get; set; }
 

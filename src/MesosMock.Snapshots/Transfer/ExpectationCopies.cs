@@ -36,7 +36,10 @@ internal static class ExpectationCopies
     public static Question CopyQuestion(ViewCodec codec, Question? source) => new(
         codec.Text(source?.Text),
         codec.Part(source?.Yes, CopyStatement),
-        codec.Part(source?.No, CopyStatement));
+        codec.Part(source?.No, CopyStatement))
+    {
+        WantsNumber = codec.PartOrNull(source?.WantsNumber, CopyStatement),
+    };
 
     public static ExpectationChanges CopyChanges(ViewCodec codec, ExpectationChanges? source)
     {
@@ -62,10 +65,12 @@ internal static class ExpectationCopies
         RepeatsJobs = codec.FlagOrNull(source?.RepeatsJobs),
         MaxAttempts = codec.NumberOrNull(source?.MaxAttempts),
         ConstantFlow = codec.FlagOrNull(source?.ConstantFlow),
+        MovesData = codec.FlagOrNull(source?.MovesData),
     };
 
     private static AppReplicas? CopyReplicas(ViewCodec codec, AppReplicas? source) =>
         codec.FlagOrNull(source?.IsPerAgent) is { } isPerAgent
-            ? new AppReplicas(codec.NumberOrNull(source?.Count), isPerAgent)
+            ? new AppReplicas(
+                codec.NumberOrNull(source?.Count), isPerAgent, codec.Flag(source?.IsFixed))
             : null;
 }

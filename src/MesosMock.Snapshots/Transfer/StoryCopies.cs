@@ -203,6 +203,7 @@ internal static class StoryCopies
         Guess = codec.Number(source?.Guess),
         Output = codec.List(codec.Private(source?.Output), (part, item) => part.Text(item)),
         AtWorst = codec.PartOrNull(source?.AtWorst, CopyProblem),
+        Unstated = codec.PartOrNull(source?.Unstated, CopyProblem),
         Question = codec.PartOrNull(source?.Question, ExpectationCopies.CopyQuestion),
         Labels = codec.List(source?.Labels, RecordCopies.CopyLabel),
         BeginsWithOwner = codec.Flag(source?.BeginsWithOwner),

@@ -247,7 +247,8 @@ internal sealed class CombinationLaw
 
         var holds = stated.Has(Statement.Slack) || counts.IsAsMeant || isOfHealth;
         var isOfServices = ChangesNumber(member) || member.Harm
-            is Harm.Relaunches or Harm.NoCommand or Harm.RestartsAll or Harm.EveryOffer;
+            is Harm.Relaunches or Harm.NoCommand or Harm.ChangesField
+            or Harm.RestartsAll or Harm.EveryOffer;
         return stated.HasCondition && holds && isOfServices && !IsCopy(member);
     }
 

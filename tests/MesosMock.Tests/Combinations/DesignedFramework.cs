@@ -30,6 +30,7 @@ internal sealed class DesignedFramework(
     private readonly List<WireOffer> _offers = [];
     private OwnTask? _givenUp;
     private OwnTask? _copied;
+    private OwnTask? _changed;
     private string? _finishedJob;
     private string? _repeatedJob;
     private double? _blockedSince;
@@ -310,7 +311,7 @@ internal sealed class DesignedFramework(
         }
         else if (Now >= _launchAt && !Does(Harm.Suppresses) && Use(offer) is { } task)
         {
-            Answer(offer, InfoOf(task));
+            Answer(offer, task == _changed ? ChangeField(InfoOf(task)) : InfoOf(task));
         }
         else
         {
@@ -345,6 +346,11 @@ internal sealed class DesignedFramework(
         {
             account.HarmedAt = Now;
             launch.Command = "true";
+        }
+        else if (isReplacement && TryBegin(Harm.ChangesField))
+        {
+            account.HarmedAt = Now;
+            _changed = launch;
         }
         else if (isReplacement && TryBegin(Harm.EveryOffer))
         {
@@ -428,6 +434,12 @@ internal sealed class DesignedFramework(
         Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
         Command = new() { Value = task.Command },
     };
+
+    private TaskInfo ChangeField(TaskInfo task)
+    {
+        var changes = FieldChange.ListAll(task);
+        return changes[member.ChangeAt % changes.Count].Task;
+    }
 
     private void OnUpdate(TaskStatusInfo status)
     {

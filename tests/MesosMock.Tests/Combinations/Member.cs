@@ -36,6 +36,7 @@ internal enum Harm
     Twice,
     WrongApp,
     NoCommand,
+    ChangesField,
     RestartsAll,
     EveryOffer,
     Suppresses,

@@ -52,7 +52,7 @@ internal sealed class StatedKeys(Statement statement, Member member)
         Harm.RestartsAll => [Statement.GangSize, Statement.ReplacesHealthyTasks],
         Harm.Relaunches => [Statement.ReplacesHealthyTasks],
         Harm.EveryOffer when member.HasOwnNames => [Statement.ReplacesHealthyTasks],
-        Harm.NoCommand => [Statement.Versions],
+        Harm.NoCommand or Harm.ChangesField => [Statement.Versions],
         Harm.KeepsUnhealthy => [Statement.KeepsUnhealthyTasks],
         Harm.LosesJob => [Statement.RetriesJobs],
         Harm.RepeatsJob => [Statement.RepeatsJobs],

@@ -3,6 +3,9 @@ namespace MesosMock.Tests.Grading;
 /// <summary>Tests <c>grade</c> on a framework with reservations and persistent volumes.</summary>
 public sealed class DatabaseTests
 {
+    private const string Moves = "framework.apps.'*'.moves_data = true";
+    private const string Ignored = "lint.ignore = ['VOLUME-ABANDONED']";
+
     [Fact]
     public async Task Grading_finds_a_task_that_abandons_its_volume_on_a_healthy_agent()
     {
@@ -38,26 +41,29 @@ public sealed class DatabaseTests
     {
         var grade = await RunAsync(bug, check);
 
-        Assert.Equal(rule, grade.Checks.Single(result => result.Check.Id == check).Rule);
+        var result = grade.Checks.Single(one => one.Check.Id == check);
+        Assert.Contains(result.Findings, proven => proven.Finding.Rule == rule);
+        Assert.NotEqual(0, grade.Outcome.ExitCode);
     }
 
-    [Fact]
+    [Theory]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task Abandoning_a_volume_passes_with_the_lint_ignore_that_the_verdict_suggests()
+    [InlineData("", false)]
+    [InlineData(Ignored, false)]
+    [InlineData(Moves, false)]
+    [InlineData($"{Moves}\n{Ignored}", false)]
+    [InlineData($"{Moves}\n{Ignored}\nframework.apps.'*'.versions = 'mixed'", true)]
+    public async Task A_move_that_leaves_its_old_volume_passes_only_if_both_are_allowed(
+        string statement, bool passes)
     {
-        const string Declaration = "lint.ignore = [\"VOLUME-ABANDONED\"]";
-        using var file = new TemporaryFile(Declaration);
+        using var file = new TemporaryFile(statement);
         var server = GradeCluster.ServerOf(GradeCluster.Load(file.Path, null));
         var traits = new FrameworkTraits { Design = Design.Database, Patience = 10 };
-        var plan =
-            SimulatedGrade.Only("agent-returns", "agent-dies", "half-the-agents", "kill-lost");
+        var plan = SimulatedGrade.Only("agent-returns") with { Server = server };
 
-        var blamed = await SimulatedGrade.RunAsync(traits, plan);
-        var declared = await SimulatedGrade.RunAsync(traits, plan with { Server = server });
+        var grade = await SimulatedGrade.RunAsync(traits, plan);
 
-        var summary = string.Join(' ', GradeText.Summary(blamed).Select(line => line.Trim()));
-        Assert.Contains(Declaration, summary);
-        Assert.Equal((1, ""), (blamed.Outcome.ExitCode, SimulatedGrade.NotPassed(declared)));
+        Assert.True(passes == (grade.Outcome.ExitCode == 0), SimulatedGrade.NotPassed(grade));
     }
 
     private static Task<GradeResult> RunAsync(Bug bug, params string[] checks) =>

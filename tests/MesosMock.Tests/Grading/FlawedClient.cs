@@ -168,10 +168,10 @@ internal abstract class FlawedClient(
     protected void Answer(WireOffer offer, TaskInfo? task) =>
         AnswerWith(offer, task is null ? [] : [task]);
 
-    protected void AnswerWith(WireOffer offer, TaskInfo[] tasks)
+    protected void AnswerWith(WireOffer offer, TaskInfo[] tasks, params OfferOperation[] first)
     {
         var filters = new Filters { RefuseSeconds = 1 };
-        if (tasks is [])
+        if (tasks is [] && first is [])
         {
             Send(CallType.Decline, call => call with
             {
@@ -180,10 +180,10 @@ internal abstract class FlawedClient(
             return;
         }
 
-        var launch = TestFramework.LaunchOf(tasks);
+        OfferOperation[] all = tasks is [] ? first : [.. first, TestFramework.LaunchOf(tasks)];
         Send(CallType.Accept, call => call with
         {
-            Accept = new() { OfferIds = [offer.Id], Operations = [launch], Filters = filters },
+            Accept = new() { OfferIds = [offer.Id], Operations = [.. all], Filters = filters },
         });
     }
 

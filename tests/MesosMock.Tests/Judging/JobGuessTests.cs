@@ -181,7 +181,7 @@ public sealed class JobGuessTests
     private static string JudgeRepeat(string script)
     {
         var run = new ScriptedRun(Queue).Play(Four);
-        var rules = new JobRules(run.Jobs, new() { RepeatsJobs = false }, run.Simulator.Now);
+        var rules = new JobFacts(run.Jobs, new() { RepeatsJobs = false }, run.Simulator.Now);
 
         run.Play(script, "wait 2");
 

@@ -12,15 +12,22 @@ namespace MesosMock.Tests.Judging;
 /// </summary>
 internal sealed class ScriptedRun
 {
+    /// <summary>The end of a statement for a long run, since the framework declines each second.
+    /// </summary>
+    public const string QuietLinter =
+        "[cluster.lint]\nignore = ['OFFER-DECLINE-LOOP', 'CALL-REPEATED']";
+
     private readonly Queue<TaskInfo> _launches = new();
     private Client? _client;
 
     /// <param name="statement">The keys of <c>[framework]</c>.</param>
     /// <param name="runFor">The run time of each task.</param>
-    public ScriptedRun(string statement = "", string runFor = "never")
+    /// <param name="design">A database has a role in which it can reserve.</param>
+    public ScriptedRun(string statement = "", string runFor = "never", Design design = default)
     {
         var traits = new FrameworkTraits
         {
+            Design = design,
             Create = (master, own, store) => _client = new(master, own, store, _launches),
         };
         Hand = new(traits, JobAccountTests.OptionsOf(runFor, statement), seconds: 1);
@@ -39,6 +46,10 @@ internal sealed class ScriptedRun
 
     /// <summary>The user of each further task; null for the framework's.</summary>
     public string? User { get; set; }
+
+    /// <summary>The resources of each further task.</summary>
+    public Repeated<Resource> Resources { get; set; } =
+        TestFramework.ResourcesOf("cpus:0.1;mem:32");
 
     public Simulator Simulator => Hand.Cluster.Simulator;
 
@@ -108,6 +119,31 @@ internal sealed class ScriptedRun
             case ["tasks-per-offer", var count]:
                 _client?.TasksPerOffer = int.Parse(count, CultureInfo.InvariantCulture);
                 break;
+            case ["resources", var text]:
+                Resources = TestFramework.ResourcesOf(text.Replace(',', ';'));
+                break;
+            case ["volume", var id, var reservation]:
+                Resources = Reserving.ResourcesOf(id, reservation);
+                break;
+            case ["restarts", var count]:
+                Restart(int.Parse(count, CultureInfo.InvariantCulture));
+                break;
+            case ["every", var pause, var count, var name]:
+                var runs = Enumerable.Range((int)Framework.Launches, int.Parse(count, null));
+                Play([.. runs.Select(i => $"launch {name}.{i}; wait {pause}")]);
+                break;
+            case ["flood"]:
+                _client?.Floods = true;
+                break;
+            case ["clean-up"]:
+                _client?.CleansUp = true;
+                break;
+            case ["on", var agent]:
+                _client?.Agent = agent is "any" ? "" : agent;
+                break;
+            case ["keep-offer", var agent]:
+                _client?.KeptAgent = agent;
+                break;
             case ["stop-acknowledging"]:
                 _client?.Acknowledges = false;
                 break;
@@ -142,6 +178,19 @@ internal sealed class ScriptedRun
         }
     }
 
+    /// <summary>Launches and kills so many tasks of the app <c>spare</c>, in quick batches.
+    /// </summary>
+    private void Restart(int count)
+    {
+        Play("tasks-per-offer 100; resources cpus:0.01,mem:1");
+        foreach (var batch in Enumerable.Range((int)Framework.Launches, count).Chunk(400))
+        {
+            Launch([.. batch.Select(i => $"spare@s{i}")]);
+            Array.ForEach(batch, i => _client?.Kill($"s{i}"));
+            Hand.Wait(1);
+        }
+    }
+
     private void Launch(string[] tasks)
     {
         foreach (var parts in tasks.Select(task => task.Split('=')))
@@ -151,7 +200,7 @@ internal sealed class ScriptedRun
                 Name = parts[0].Split('.', '@')[0],
                 TaskId = new(parts[0].Split('@')[^1]),
                 AgentId = new(""),
-                Resources = TestFramework.ResourcesOf("cpus:0.1;mem:32"),
+                Resources = Resources,
                 Command = new() { Value = parts.ElementAtOrDefault(1) ?? "v1", User = User },
                 Check = Check,
                 HealthCheck = HealthCheck,
@@ -186,6 +235,18 @@ internal sealed class ScriptedRun
         /// <summary>Whether it keeps the offers that it has no task for.</summary>
         public bool HoldsOffers { get; set; }
 
+        /// <summary>The end of the id of the only agent that it uses.</summary>
+        public string Agent { get; set; } = "";
+
+        /// <summary>The agent whose offers it never answers; null for none.</summary>
+        public string? KeptAgent { get; set; }
+
+        /// <summary>Whether it releases the reservations of the offers that it does not use.
+        /// </summary>
+        public bool CleansUp { get; set; }
+
+        public bool Floods { get; set; }
+
         public void ForgetId()
         {
             Id = null;
@@ -203,6 +264,11 @@ internal sealed class ScriptedRun
 
         protected override void OnTick()
         {
+            for (var i = 0; Floods && i < 20; i++)
+            {
+                Send(CallType.Request, call => call with { Request = new() });
+            }
+
             if (HoldsOffers && tasks.Count == 0)
             {
                 return;
@@ -216,9 +282,17 @@ internal sealed class ScriptedRun
                     continue;
                 }
 
-                var batch = Enumerable.Range(0, Math.Min(tasks.Count, TasksPerOffer))
+                var isUsed = offer.AgentId.Value.EndsWith(Agent, StringComparison.Ordinal);
+                var batch = Enumerable.Range(0, isUsed ? Math.Min(tasks.Count, TasksPerOffer) : 0)
                     .Select(_ => tasks.Dequeue() with { AgentId = offer.AgentId });
-                AnswerWith(offer, [.. batch]);
+                TaskInfo[] launched = [.. batch];
+                var first = launched is [] && CleansUp
+                    ? Reserving.Release(offer)
+                    : [.. launched.SelectMany(task => Reserving.Prepare(task, offer))];
+                if (ShortId.Of(offer.AgentId.Value).ToString() != KeptAgent)
+                {
+                    AnswerWith(offer, launched, first);
+                }
             }
 
             _offers.Clear();

@@ -29,7 +29,7 @@ public sealed class SecondRunTests
         int age, Verdict expected)
     {
         var run = new ScriptedRun(Queue).Play(Four, "wait 18; finish a.1");
-        var rules = new JobRules(run.Jobs, new(), run.Simulator.Now);
+        var rules = new JobFacts(run.Jobs, new(), run.Simulator.Now);
 
         run.Play($"launch e.1=e; wait {age}; launch e.2=e; wait 20; finish e.1 e.2");
 

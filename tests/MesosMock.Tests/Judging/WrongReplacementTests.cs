@@ -103,7 +103,7 @@ public sealed class WrongReplacementTests
         for (var job = 1; job <= 20; job++)
         {
             var isBefore = job <= 5;
-            var other = isBefore || goesOn ? $"save-{job}=save" : $"mail-{job + 50}=mail";
+            var other = isBefore || goesOn ? $"save-{job}=save" : $"note-{job}=note";
             run.Play($"launch mail-{job}=mail {other}");
             run.Play(job == 5 ? "fail save-5; launch save-5.2=save" : "", "wait 6");
         }

@@ -89,12 +89,12 @@ public sealed class KeptInputTests : IDisposable
         }
 
         var tasks = _cluster.Cluster.Simulator.FrameworkTable.Known.First().CompletedTasks.ToList();
-        var before = tasks.ConvertAll(task => TaskVersion.TextOf(task, VersionPart.Command));
+        var before = tasks.ConvertAll(task => LargeTasks.DigestOf(task.Info.Command!));
 
         RunTasks("command");
 
         Assert.All(tasks, task => Assert.True(task.Info.Command?.Value?.Length <= 1_000));
-        Assert.Equal(before, tasks.Select(task => TaskVersion.TextOf(task, VersionPart.Command)));
+        Assert.Equal(before, tasks.Select(task => LargeTasks.DigestOf(task.Info.Command!)));
         Assert.NotEqual(before[0], before[1]);
     }
 

@@ -1,3 +1,4 @@
+using JudgementText = MesosMock.Observing.Judging.JudgementText;
 using StoryQuestion = MesosMock.Observing.Judging.Question;
 
 namespace MesosMock.Console.Commands;
@@ -45,7 +46,7 @@ internal static class AnswerKeys
     /// <returns>Null unless an answer would decide the entry's verdict.</returns>
     public static StoryQuestion? FindIn(StoryEntry? entry) =>
         entry is { Run: null } or { State: CheckState.Unclear }
-            ? entry.Parts.Select(story => story.Judgement?.Question).OfType<StoryQuestion>()
+            ? entry.Parts.Select(story => story.Question).OfType<StoryQuestion>()
                 .LastOrDefault()
             : null;
 
@@ -57,7 +58,13 @@ internal static class AnswerKeys
         [
             LineOf(FindKey(Yes, context), "yes, a pass: ", question.Yes),
             LineOf(FindKey(No, context), "no, a fail:  ", question.No),
+            .. question.WantsNumber is { } own ? [OfNumber(own)] : Array.Empty<ToneText>(),
         ];
+
+        static ToneText OfNumber(AppStatement number) => new TextLine()
+            .Add(Tone.Text, $"    If {JudgementText.Wants(number)}, type ")
+            .Add(Tone.Key, $":{SetExpectation.LineOf(number)}")
+            .Finish();
 
         static ToneText LineOf(string? key, string answer, AppStatement statement)
         {

@@ -6,7 +6,8 @@ internal sealed class LaunchNoPause : FrameworkRule
 {
     private const int FailuresMin = 10;
 
-    private static readonly TimeSpan LifetimeMax = Seconds(5);
+    // A crash loop lets a task run for up to 5 s by default, and its start takes time, too.
+    private static readonly TimeSpan LifetimeMax = Seconds(10);
 
     private readonly RecentMap<Chain> _chains = new();
 
@@ -15,8 +16,8 @@ internal sealed class LaunchNoPause : FrameworkRule
     {
         Id = "LAUNCH-NO-PAUSE",
         Severity = Severity.Warning,
-        Fires = "A task and its replacements fail 10 times in 60 s, each within 5 s of its launch, "
-            + "and the pauses between them do not grow.",
+        Fires = "A task and its replacements fail 10 times in 60 s, each within 10 s of its "
+            + "launch, and the pauses between them do not grow.",
         Spares = "Launches on invalid offers; tasks that fail in parallel; a success in between; "
             + "different commands under one name, or under numbered names.",
         Remedy = "Wait 1 s after the first failure, and double the pause after each further one.",

@@ -29,18 +29,15 @@ internal sealed class VolumeAbandoned : FrameworkRule
         Id = "VOLUME-ABANDONED",
         Severity = Severity.Error,
         Fires = "A task had a persistent volume, and its replacement is launched on a new, empty "
-            + "volume or on none. The old volume still exists: its agent is not gone, though it "
-            + "may have a new id. If that agent makes offers, the framework first gets 15 s to "
-            + "destroy the volume or to use it again. For an agent that was removed, the 15 s "
-            + "count from its return.",
+            + "volume or on none. The agent of the old volume then makes offers for 15 s, perhaps "
+            + "under a new id, and the framework neither destroys that volume nor uses it again.",
         Spares = "A second replica; replicas whose names and ids differ only in a counter; a task "
             + "that finished or that the framework killed; a shared volume; a new volume that "
             + "another task has used.",
         Remedy = "Wait for the offer that has the volume, and launch there. To give the data up, "
-            + "DESTROY the volume, or have an operator mark its agent gone. If the data is "
-            + "replicated and the move is meant, put lint.ignore = [\"VOLUME-ABANDONED\"] into "
-            + "the file of --config.",
+            + "DESTROY the volume once it is offered, or have an operator mark its agent gone.",
         Source = "Apache Mesos, docs/persistent-volume.md",
+        DependsOnTime = true,
     };
 
     public override Traffic Watches => Traffic.Accept;
@@ -98,14 +95,14 @@ internal sealed class VolumeAbandoned : FrameworkRule
     {
         foreach (var move in _moves)
         {
-            if (move.Home is { Status: AgentStatus.Removed, IsForgotten: false })
+            if (!move.Home.IsOfferable && !move.Home.IsForgotten && !IsGivenUp(move.Home))
             {
                 // The host may never return. If it does, as after maintenance, the time runs then.
                 move.At = Now;
             }
             else if (IsOverdue(move) && IsOwed(move))
             {
-                Report(move, waited: Limit);
+                Report(move);
             }
         }
 
@@ -115,14 +112,14 @@ internal sealed class VolumeAbandoned : FrameworkRule
     private bool IsOverdue(Move move) => Framework.Since(move.At) > Limit;
 
     private static bool IsOwed(Move move) =>
-        move.Home.IsPresent && IsLeftBehind(move.From, move.Volume);
+        move.Home.IsOfferable && IsLeftBehind(move.From, move.Volume);
 
     private Move? FindOldestOwed() => _moves.Where(IsOwed).MinBy(move => move.At);
 
-    private void Report(Move move, TimeSpan waited) => Report(move.Claim with
+    private void Report(Move move) => Report(move.Claim with
     {
         Message = $"{move.Claim.Message} on {Short(move.Home.Id.Value)}",
-        Waited = waited,
+        Waited = Limit,
     });
 
     /// <summary>Takes note of the tasks from a saved state, whose launches nobody has seen.
@@ -315,14 +312,9 @@ internal sealed class VolumeAbandoned : FrameworkRule
             previous.Entry,
             predecessor.StateEntry,
             placement.Entry);
-        var move = new Move(previous.Task, left, claim, placement.Entry) { At = Now };
-        if (move.Home is { IsPresent: true, IsOfferable: false })
+        if (_moves.Count < RememberedMax)
         {
-            Report(move, waited: TimeSpan.Zero);
-        }
-        else if (_moves.Count < RememberedMax)
-        {
-            _moves.Add(move);
+            _moves.Add(new(previous.Task, left, claim, placement.Entry) { At = Now });
         }
     }
 

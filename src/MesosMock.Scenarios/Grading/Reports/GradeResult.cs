@@ -200,9 +200,8 @@ internal sealed record CheckResult(Check Check, Judgement Judgement, string Sent
 
     /// <summary>Each difference that a statement decides, with its question and both answers.
     /// </summary>
-    public IEnumerable<string> QuestionLines => Judgement.Differences
-        .Where(difference => IsAsked && difference.Question is not null)
-        .SelectMany(JudgementText.LinesOf);
+    public IEnumerable<string> QuestionLines => JudgementText.LinesOf(
+        Judgement.Differences.Where(difference => IsAsked && difference.Question is not null));
 
     /// <summary>The probe's output, and the assumption that a bad verdict is based on; or what an
     /// unclear verdict asks.</summary>

@@ -128,6 +128,7 @@ internal sealed class TestBed(
             Job = facts.Seen.Job,
             Design = new CheckFile(check, facts, plan).Design,
             MayReplaceTasks = facts.HasTimeLimit,
+            SetsFlow = facts.NeedsWork || check.KeepsJobs != KeptJobs.Never,
             KnowsEndOfFailure = true,
             Victim = facts.Victim,
 

@@ -52,6 +52,7 @@ internal static class FieldText
         [AppDesign.KeepsUnhealthyTasksKey] = "keeps unhealthy tasks",
         [AppDesign.MaxAttemptsKey] = "attempts for each job",
         [AppDesign.ConstantFlowKey] = "new jobs keep coming",
+        [AppDesign.MovesDataKey] = "moves its data",
     };
 
     /// <summary>The label of a parameter of an action.</summary>

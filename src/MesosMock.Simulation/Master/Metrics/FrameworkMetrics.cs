@@ -80,6 +80,8 @@ internal sealed class FrameworkMetrics
         return new MetricGroup(() => MetricNames.PrefixOf(name, id), metrics);
     }
 
+    public long OperationsOf(OfferOperationType type) => _operations[(int)type];
+
     public void CountOperation(OfferOperationType type) => _operations[(int)type]++;
 
     /// <summary>Counts a launched task's terminal state; refused launches do not count.</summary>

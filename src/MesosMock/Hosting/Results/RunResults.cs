@@ -85,7 +85,7 @@ internal sealed record RunResult(string Name, Verdict Verdict, string Sentence)
 
     /// <summary>A line for each answer to its question; empty if it asks nothing.</summary>
     public IReadOnlyList<string> Answers =>
-        Verdict == Verdict.Unclear && Story?.Judgement?.Question is { } question
+        Verdict == Verdict.Unclear && Story?.Question is { } question
             ? JudgementText.AnswersOf(question)
             : [];
 

@@ -1,0 +1,51 @@
+using AcceptCall = MesosMock.Protocol.V1.Scheduler.AcceptCall;
+
+namespace MesosMock.Observing.Judging;
+
+/// <summary>Marks the tasks whose framework has preferred their agent to one without a task of
+/// their app. A framework that pauses declines all offers, and one without a preference takes the
+/// first. So only an offer counts that it has declined while it had the one which it then accepted.
+/// </summary>
+internal sealed class DeclinedOffers(IClusterFacts cluster)
+{
+    private const int OffersMax = 16;
+
+    private readonly Queue<(Offer Offer, Instant At)> _declined = new();
+    private Instant? _declinedAt;
+
+    // When the offer of the present ACCEPT was made; null if none was declined since.
+    private Instant? _offeredAt;
+
+    public void OnDeclined(Offer offer)
+    {
+        _declinedAt = cluster.Now;
+        _declined.Enqueue((offer, cluster.Now));
+        if (_declined.Count > OffersMax)
+        {
+            _declined.Dequeue();
+        }
+    }
+
+    public void BeforeAccept(AcceptCall accept) => _offeredAt =
+        _declinedAt is not null && accept.OfferIds is [var id, ..]
+        && cluster.Offers.TryFind(id, out var offer) && offer.MadeAt <= _declinedAt
+            ? offer.MadeAt
+            : null;
+
+    public void AfterAccept() => _offeredAt = null;
+
+    public void OnLaunch(ClusterTask task)
+    {
+        if (_offeredAt is { } since && task.KeepsRunning(cluster))
+        {
+            task.Marks.HasPassedOverAgent = HasDeclinedFreeAgent(task, since);
+        }
+    }
+
+    private bool HasDeclinedFreeAgent(ClusterTask task, Instant since) => _declined.Any(
+        one => one.At >= since && one.Offer.Framework == task.Framework
+            && one.Offer.Role == task.Role
+            && !one.Offer.Agent.Tasks.Any(other => other.Framework == task.Framework
+                && Steadiness.IsLive(other) && other.App == task.App)
+            && Obstacles.Fits(task, one.Offer.Agent, one.Offer.Resources));
+}
