@@ -31,7 +31,7 @@ internal static class StepVerdict
         {
             _ when unmet.IsForgotten => Verdict.Unclear,
             Verb.Expect when doubt is null => step.Otherwise,
-            Verb.Need => Verdict.NotApplicable,
+            Verb.Need when !unmet.FollowsOpenRecovery => Verdict.NotApplicable,
             _ => Verdict.Unclear,
         };
         return new(verdict, unmet.Problem, doubt);
@@ -91,6 +91,10 @@ internal static class StepVerdict
 internal sealed record UnmetStep(Problem? Problem, Doubt? Doubt)
 {
     public bool IsDecidedByExit { get; init; }
+
+    /// <summary>Whether an earlier step has excused work that is still missing. The scenario then
+    /// applies, and cannot tell whether the framework recovers.</summary>
+    public bool FollowsOpenRecovery { get; init; }
 
     /// <summary>Whether the journal has dropped entries that the step needs.</summary>
     public bool IsForgotten { get; init; }

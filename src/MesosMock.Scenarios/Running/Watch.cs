@@ -249,6 +249,11 @@ internal sealed class Watch(
         {
             IsDecidedByExit = isDecidedByExit,
             IsForgotten = IsForgotten,
+
+            // A check asks its own question about that work.
+            FollowsOpenRecovery = !subject.Assumptions.KnowsEndOfFailure
+                && subject.Problem is not null
+                && run.Results.All.Any(one => one is { Verdict: Verdict.Weak, Problem: not null }),
             EarlierHarm = isLaterAction && HasFailedMeanwhile(run) ? subject.Problem : null,
         };
         Judgement = StepVerdict.OfUnmet(step, unmet);
