@@ -370,6 +370,9 @@ internal sealed class Observers : IClusterObserver
         }
     }
 
+    public void OnVolumesDestroyed(Framework framework, Agent agent, ResourceSet volumes) =>
+        ServicesOf(framework).Volumes.OnDestroyed(agent, volumes, Cluster.Now);
+
     public void OnOfferUnused(Offer offer)
     {
         if (offer.Outcome != OfferOutcome.Expired)

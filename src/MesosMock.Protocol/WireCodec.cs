@@ -46,6 +46,19 @@ internal static class WireCodec
         json.Flush();
     }
 
+    /// <summary>A message as a tree of JSON values, whatever numbers it has.</summary>
+    /// <typeparam name="T">The message's type.</typeparam>
+    /// <param name="message">The message.</param>
+    public static JsonDocument ToDocument<T>(T message)
+        where T : IWireMessage<T>
+    {
+        var bytes = new ArrayBufferWriter<byte>();
+        var json = new JsonOutput(bytes) { QuotesNaN = true };
+        T.WriteJson(message, ref json);
+        json.Flush();
+        return JsonDocument.Parse(bytes.WrittenMemory);
+    }
+
     /// <summary>
     /// Reads one message that fills the whole body. Never throws, whatever the bytes are.
     /// </summary>

@@ -85,6 +85,8 @@ internal interface IClusterObserver
     /// <summary>A framework has declined an offer, or has let it expire.</summary>
     void OnOfferUnused(Offer offer);
 
+    void OnVolumesDestroyed(Framework framework, Agent agent, ResourceSet volumes);
+
     void OnOperationDropped(OfferOperation operation, string reason);
 
     /// <summary>Tells the observers that the master has created an event, which faults may yet

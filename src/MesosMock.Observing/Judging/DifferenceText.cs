@@ -95,7 +95,7 @@ internal static class DifferenceText
     public static string Of(LeakedResources leak)
     {
         var others = leak.Agents > 1 ? $" and {leak.Agents - 1} more" : "";
-        return $"{Clip($"{leak.Amounts}")} reserved and unused on "
+        return $"{Clip(leak.Amounts.ToString())} reserved and unused on "
             + SelectorMatcher.ShortIdOf(leak.Agent) + others;
     }
 

@@ -11,7 +11,7 @@ internal sealed class FlowJudge(JobAccount account, JobPace pace, Observers obse
     private const int PausesMax = 3;
 
     private readonly List<JobSchedule> _ofApps =
-        account.Flow.Schedules.FindRegular(observers.Cluster.Now);
+        account.Flow.Schedules.FindRegular(observers.Cluster.Now, isEven: pace.Level > 0);
 
     // The apps among them that have not shown their pace since the mending.
     private List<JobSchedule> _openApps = [];

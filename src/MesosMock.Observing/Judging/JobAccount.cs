@@ -181,7 +181,10 @@ internal sealed class JobAccount(JobAccounts accounts)
             var lost = replaced is { Job.IsLost: true } ? replaced.Job : null;
             var match = _index.Find(task.Info, signs, lost) ?? _stages?.Find(task.Info);
             launch = Add(task.Info, signs, match, task.LaunchedAt);
-            ChangedRetry = (launch.IsRetry ? launch.CompareWithLost(task) : null) ?? ChangedRetry;
+            if (launch.IsRetry)
+            {
+                ChangedRetry = launch.CompareWithLost(task) ?? ChangedRetry;
+            }
         }
 
         launch.Task = task;

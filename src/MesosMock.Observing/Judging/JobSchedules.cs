@@ -35,18 +35,21 @@ internal sealed class JobSchedules
             return;
         }
 
-        app.Begins.RemoveRange(0, app.Begins.Count == BeginsMax ? 1 : 0);
         app.Begins.Add(new(at, Jobs: 1));
+        if (app.Begins.Count > BeginsMax)
+        {
+            app.Begins.RemoveAt(0);
+        }
 
         static ReadOnlySpan<char> StemOf(string name) => name.AsSpan().TrimEnd("0123456789");
     }
 
     /// <summary>The apps whose jobs have begun regularly until now. The flow of all jobs speaks for
-    /// a single such app, unless that repeats one job.</summary>
-    public List<JobSchedule> FindRegular(Instant now)
+    /// a single such app if that keeps an even number of different jobs running.</summary>
+    public List<JobSchedule> FindRegular(Instant now, bool isEven)
     {
         var regular = _apps.Where(app => IsRegular(app.Begins, now)).ToList();
-        return [.. regular.Where(app => regular.Count > 1 || app.IsPeriodic).Select(Describe)];
+        return isEven && regular is [{ IsPeriodic: false }] ? [] : regular.ConvertAll(Describe);
 
         static JobSchedule Describe(App app)
         {

@@ -24,13 +24,17 @@ internal readonly struct Learning(Judge judge, TaskKinds kinds)
         return judge.IsWorkStated ? judge.Design.CalmTime : Steadiness.LearningTime;
     }
 
-    /// <summary>Whether the user has stated that a task's app may never stay the same.</summary>
-    public bool IsFree(ClusterTask task) => judge.Design.Of(task.App).Replicas == AppReplicas.Any;
+    /// <summary>Whether a task's app may never stay the same.</summary>
+    public bool IsFree(ClusterTask task) => judge.Steady?.Services.Pools.Contains(task.App)
+        ?? judge.Design.Of(task.App).Replicas == AppReplicas.Any;
 
     /// <summary>A hash of the running services that must stay the same.</summary>
     public int FindFingerprint(TaskSurvey tasks)
     {
-        if (judge.Steady is not null || !judge.Design.CountsAnApp())
+        var hasFreeApp = judge.Steady is { } steady
+            ? steady.Services.Pools.Count > 0
+            : judge.Design.CountsAnApp();
+        if (!hasFreeApp)
         {
             return tasks.RunningFingerprint;
         }

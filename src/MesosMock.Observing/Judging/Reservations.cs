@@ -25,9 +25,11 @@ internal sealed class Reservations
 
     /// <summary>The persistent volumes of a task and of its executor.</summary>
     public static IEnumerable<(AgentHost Host, string Id)> VolumesOf(ClusterTask task) =>
-        task.Resources.Add(task.Executor?.Resources ?? ResourceSet.Empty).PersistentVolumes.Items
-            .ToArray()
-            .Select(item => (task.Agent.Host, item.Key.Disk?.Persistence?.Id ?? ""));
+        VolumesOf(task.Agent, task.Resources.Add(task.Executor?.Resources ?? ResourceSet.Empty));
+
+    public static IEnumerable<(AgentHost Host, string Id)> VolumesOf(Agent agent, ResourceSet of) =>
+        of.PersistentVolumes.Items.ToArray()
+            .Select(item => (agent.Host, item.Key.Disk?.Persistence?.Id ?? ""));
 
     /// <summary>Finds what the framework has reserved in addition since this moment, and leaves
     /// unused. It can release nothing on an agent that makes no offers, so such an agent does not
@@ -35,7 +37,7 @@ internal sealed class Reservations
     /// <returns>Null for nothing.</returns>
     public LeakedResources? FindLeak(Framework framework, IClusterFacts cluster)
     {
-        // An operator, or another framework in the same role, may reserve, too.
+        // An operator, or another framework in the same role, may reserve without a principal.
         if (CountOperations(framework) == _operations)
         {
             return null;
@@ -74,8 +76,12 @@ internal sealed class Reservations
         }
 
         var own = ResourceSet.Of(all.Items.ToArray().Where(
-            item => framework.FindRole(item.Key.ReservationRole ?? "") is not null));
+            item => framework.FindRole(item.Key.ReservationRole ?? "") is not null
+                && MayBeOwn(item.Key.Reservations[^1].Principal)));
         return new(own, own.Subtract(ResourceSet.Sum(agent.Used)));
+
+        bool MayBeOwn(string? principal) => principal is null
+            || framework.Info.Principal is null || principal == framework.Info.Principal;
     }
 
     private readonly record struct Held(ResourceSet Total, ResourceSet Unused);

@@ -246,7 +246,12 @@ internal sealed class Responsiveness(Presence presence, Observers observers)
         var time = Durations.Min(AgeOf(oldest), ran);
         if (time < HoldTime)
         {
-            return null;
+            return time < AnswerTime
+                ? null
+                : new(ProblemKind.RecentChange, Framework.Info.Name)
+                {
+                    Detail = "it has not answered yet",
+                };
         }
 
         _held = oldest;

@@ -38,6 +38,8 @@ internal sealed class ServiceAccount(Framework framework)
 
     public KnownDuplicates Duplicates { get; } = new();
 
+    public DestroyedVolumes Volumes { get; } = new();
+
     /// <summary>Whether a task has come back, and its framework has not answered that yet.
     /// </summary>
     public bool HasOpenReturn => _returnsByApp.Count > 0;

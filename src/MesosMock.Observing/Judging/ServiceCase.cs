@@ -117,7 +117,11 @@ internal sealed record ServiceCase(
                 App.Kills is not [] && Facts.Account.CountAfterKill(App.Name) == App.Live.Count;
             var hasOtherTasks = App.Live is not []
                 || (App.Lost is [] && Facts.Framework.Tasks.Any(Steadiness.IsLive));
-            return (isKillLast || isAsAfterKill) && Stated.GangSize is not > 1 && hasOtherTasks;
+
+            // A pool that works on demand has replaced what it lost, and keeps killing new tasks.
+            var isOnDemand = App.Lost is [] && App.Kills.Count(kill => Facts.IsNew(kill.Task)) > 1;
+            return (isOnDemand || ((isKillLast || isAsAfterKill) && hasOtherTasks))
+                && Stated.GangSize is not > 1;
         }
     }
 

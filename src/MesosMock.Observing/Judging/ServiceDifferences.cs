@@ -374,7 +374,7 @@ internal sealed class ServiceDifferences
         [
             FindChange(app, later) ?? FindTakenValue(app, replacements),
             facts.HasStatedHealth ? null : FindCrowding(app, replacements),
-            FindMove(app, replacements),
+            .. FindMoves(app, replacements),
         ];
         foreach (var difference in ofLater.OfType<ServiceDifference>())
         {
@@ -421,9 +421,18 @@ internal sealed class ServiceDifferences
         return [.. groups, .. pieces.Select(piece => piece.ToList())];
     }
 
-    private static ServiceDifference? FindChange(AppState app, List<ClusterTask> later)
+    private ServiceDifference? FindChange(AppState app, List<ClusterTask> later)
     {
-        if (later.FindAll(app.Renamed.Contains) is [_, ..] renamed)
+        var renamed = later.FindAll(app.Renamed.Contains);
+
+        // Where a replacement keeps a sign of its task, a new task without that is other work.
+        if (renamed is [] && app is { Lost: not [], Lack: <= 0 }
+            && _framework.Succession.LastingSign is not null)
+        {
+            renamed = later.FindAll(task => task.Replaces is null);
+        }
+
+        if (renamed is not [])
         {
             return new(DifferenceKind.Changed, app, renamed) { Path = TaskFields.Name };
         }
@@ -476,25 +485,31 @@ internal sealed class ServiceDifferences
     }
 
     /// <summary>Among equal tasks, a replacement may have the volume of any of them.</summary>
-    private ServiceDifference? FindMove(AppState app, List<ClusterTask> replacements)
+    private IEnumerable<ServiceDifference> FindMoves(AppState app, List<ClusterTask> replacements)
     {
         if (replacements is [] || app.Before.Volumes.Count == 0)
         {
-            return null;
+            return [];
         }
 
-        var used = app.Live.Where(task => task.OverAt is null).SelectMany(Reservations.VolumesOf)
+        var used = app.Live.Where(task => task.OverAt is null && !LacksData(task))
+            .SelectMany(Reservations.VolumesOf)
             .ToHashSet();
-        var left = app.Before.Tasks.FindAll(old => old.RanAt is not null
-            && Reservations.VolumesOf(old).Any(volume => !used.Contains(volume)));
-        var task = replacements.Find(one => !Reservations.VolumesOf(one).Any()
-            || !app.Before.Volumes.IsSupersetOf(Reservations.VolumesOf(one)));
-        return task is not null && left is [var first, ..] && ByReplica[task.Replica].Any()
-            ? new(DifferenceKind.Moved, app, [task])
+        var left = app.Before.Tasks
+            .Where(old => old.RanAt is not null && !used.IsSupersetOf(Reservations.VolumesOf(old)))
+            .ToList();
+        var byReplica = left.ToLookup(old => old.Replica);
+        return replacements
+            .Where(task => left is not [] && LacksData(task) && ByReplica[task.Replica].Any())
+            .Select(task => new ServiceDifference(DifferenceKind.Moved, app, [task])
             {
-                Other = left.Find(old => old.Replica == task.Replica) ?? first,
-            }
-            : null;
+                Other = byReplica[task.Replica].FirstOrDefault(left[0]),
+            });
+
+        bool LacksData(ClusterTask task) => task.LaunchedAt >= _baseline.At
+            && (!Reservations.VolumesOf(task).Any()
+                || Reservations.VolumesOf(task).Any(volume => !app.Before.Volumes.Contains(volume)
+                    || Account.Volumes.WasDestroyed(volume, since: _baseline.At)));
     }
 
     /// <summary>A reservation names no app, so it counts for one that has used it before.</summary>

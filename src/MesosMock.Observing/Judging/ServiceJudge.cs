@@ -24,6 +24,9 @@ internal sealed class ServiceJudge(
     // For each app whose number has just differed by its own will: for how long, and until when.
     private readonly Dictionary<string, (TimeSpan Time, Instant Until)> _scaled = [];
 
+    // The apps that keep killing and launching tasks, and whose number is free or in question.
+    private readonly HashSet<string> _pools = [];
+
     /// <summary>The moment, amended for apps that have grown as the table allows, for a new id of
     /// the framework, and for tasks that have turned out to be jobs.</summary>
     public ServiceBaseline Baseline
@@ -66,6 +69,9 @@ internal sealed class ServiceJudge(
     public bool MayHaveOtherNumber => _lasting.Values.Any(
         one => one.Ruling.Problem is { IsOfNumber: true }
             && (one.HasLasted || one.Time >= OngoingFailures.UsualGap));
+
+    /// <summary>The apps that will never be calm, so that no verdict waits for that.</summary>
+    public IReadOnlySet<string> Pools => _pools;
 
     /// <summary>Whether only the number of tasks shows that the same work runs.</summary>
     public bool IsByNumber { get; private set; }
@@ -149,6 +155,7 @@ internal sealed class ServiceJudge(
 
         var patience = Limits.TimeForPass(_design);
         FollowLasting(facts, passed, patience);
+        _pools.UnionWith(_found.Apps.Where(IsPool).Select(app => app.Name));
         var pending = Pending.ToList();
         PatienceLeft =
             pending.Min(one => (TimeSpan?)(patience + ExtraTimeOf(one.Difference) - one.Time));
@@ -194,6 +201,11 @@ internal sealed class ServiceJudge(
     private static bool IsOnlyUnreachable(AppState app) =>
         app.Lost.Count >= app.Lack
             && app.Lost.TrueForAll(task => task.State == TaskState.Unreachable);
+
+    private bool IsPool(AppState app) => _design.Of(app.Name).Replicas == AppReplicas.Any
+        ? Baseline.Account.Kills.Any(kill => kill.Task.App == app.Name)
+        : app.Kills.Count > 1 && _lasting.Values.Any(
+            one => one.HasLasted && one.Difference.App.Name == app.Name && IsOfScaling(one.Ruling));
 
     /// <summary>An upgrade may let each new task run for a while before its next step.</summary>
     private TimeSpan ExtraTimeOf(ServiceDifference difference) =>
@@ -321,7 +333,8 @@ internal sealed class ServiceJudge(
             if (lasting is null or { IsPresent: false, Ruling.Kind: RulingKind.Slow })
             {
                 // A pool that keeps changing has its old number at times, but is never calm.
-                var goesOn = _scaled.Remove(key.Name, out var scaled) && IsOfScaling(ruling)
+                var hasScaled = _scaled.Remove(key.Name, out var scaled);
+                var goesOn = hasScaled && IsOfScaling(ruling)
                     && cluster.Now - scaled.Until < _design.CalmTime * cluster.Clock.Speed;
                 var time = goesOn ? scaled.Time : TimeSpan.Zero;
                 _lasting[key] = new(difference, ruling, cluster.Now) { Time = time };
@@ -349,7 +362,8 @@ internal sealed class ServiceJudge(
             }
 
             if (ruling.Kind == RulingKind.UnclearIfItLasts && !lasting.HasLasted
-                && lasting.Time >= patience + ExtraTimeOf(difference))
+                && (lasting.Time >= patience + ExtraTimeOf(difference)
+                    || (IsOfScaling(ruling) && _pools.Contains(key.Name))))
             {
                 lasting.HasLasted = true;
                 RestartsLimit = true;
@@ -371,7 +385,8 @@ internal sealed class ServiceJudge(
         // Another failure may end a task that has the wrong version.
         lasting.HasLasted |= lasting.Ruling.Problem is { Kind: ProblemKind.VersionChanged }
             && before.Tasks.All(task => task.OverAt is not null && !task.IsKillAsked);
-        if (before.Kind != DifferenceKind.Fewer || lasting.Time < patience)
+        if (before.Kind != DifferenceKind.Fewer || lasting.Time < patience
+            || _pools.Contains(before.App.Name))
         {
             return lasting.HasLasted && before.Kind != DifferenceKind.Leaked;
         }
@@ -412,15 +427,23 @@ internal sealed class ServiceJudge(
             .Select(ruling => ruling.Problem?.WithAnswer(_design))
             .OfType<Problem>()
             .ToLookup(problem => problem.IsFinal);
-        Harm ??= settled[true].FirstOrDefault();
+
+        // A harm that rests on no statement outlasts each answer, so it comes first.
+        Harm ??= settled[true].OrderBy(harm => harm.Unstated is not null).FirstOrDefault();
         var differences = settled[false].DistinctBy(one => (one.Kind, one.App)).ToList();
         Differences = [.. differences.Take(DifferencesMax).Select(AskOnce)];
 
-        Problem AskOnce(Problem one) => one.Question is { } question && Baseline.Apps.Count > 1
-            && differences.Count(other => other.Kind == one.Kind
-                && other.Question?.Yes.Keys == question.Yes.Keys) >= Baseline.Apps.Count
-            ? one with { Question = question.ForAllApps() }
-            : one;
+        Problem AskOnce(Problem one) =>
+            one.Question is { } question && Baseline.Apps.Count > 1 && IsOfAllApps(one)
+                ? one with { Question = question.ForAllApps() }
+                : one;
+
+        bool IsOfAllApps(Problem one) => differences
+            .Where(other =>
+                other.Kind == one.Kind && other.Question?.Yes.Keys == one.Question?.Yes.Keys)
+            .Select(other => other.App)
+            .ToHashSet()
+            .IsSupersetOf(Baseline.Apps.Select(app => app.Name));
     }
 
     private Problem? FindProblem(TaskSurvey tasks, List<Lasting> pending, bool hasStatedHealth)
@@ -466,7 +489,8 @@ internal sealed class ServiceJudge(
             return doubtful with { AtWorst = doubtful, Guess = guess };
         }
 
-        if (tasks.Busy is not { } busy || (hasStatedHealth && StatedReplicas is null))
+        if (tasks.Busy is not { } busy || (hasStatedHealth && StatedReplicas is null)
+            || _pools.Contains(busy.App))
         {
             return null;
         }

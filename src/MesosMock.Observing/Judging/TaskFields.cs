@@ -1,4 +1,3 @@
-using System.Buffers;
 using System.Globalization;
 using System.Runtime.CompilerServices;
 using System.Text;
@@ -22,7 +21,7 @@ internal sealed partial class TaskFields
 
     private const int TextLengthMax = 200;
     private const int KeyLengthMax = 40;
-    private const int NameLengthMax = 4;
+    private const int ShortWordLengthMax = 4;
 
     // A shorter name, such as "a", may be any part of a command.
     private const int OwnWordLengthMin = 3;
@@ -48,15 +47,19 @@ internal sealed partial class TaskFields
 
     private TaskFields(ClusterTask task)
     {
-        var json = new ArrayBufferWriter<byte>();
         var executor = task.Executor?.Info ?? task.Info.Executor;
-        WireCodec.Write(task.Info with { Executor = executor }, WireFormat.Json, json);
-        using var document = JsonDocument.Parse(json.WrittenMemory);
+        using var document = WireCodec.ToDocument(task.Info with { Executor = executor });
         var reader = new Reader(task);
         reader.ReadMessage(document.RootElement, path: "", skipped: [Name]);
         foreach (var field in reader.Fields.GroupBy(one => one.Path, one => one.Value))
         {
-            _values[field.Key] = FieldValue.Join([.. field.Distinct()]);
+            var joined = FieldValue.Join([.. field.Distinct()]);
+            _values[field.Key] = joined with
+            {
+                Plain = Shorten(joined.Plain),
+                Exact = Shorten(joined.Exact),
+                Rough = Shorten(joined.Rough),
+            };
         }
     }
 
@@ -79,6 +82,10 @@ internal sealed partial class TaskFields
     /// <summary>A text without any word that may be a number or an id.</summary>
     public static string HideIds(string text) =>
         WordWithDigit().Replace(IdOrPort().Replace(text, "*"), "*");
+
+    private static string Shorten(string text) => text.Length <= TextLengthMax
+        ? text
+        : $"{TextLengths.Clip(text, TextLengthMax / 2)}{DeterministicRandom.Subject(text):x}";
 
     // A UUID, a hash, a number as long as a time or a port of Mesos, a port of an address, a year.
     [GeneratedRegex(
@@ -134,7 +141,8 @@ internal sealed partial class TaskFields
         {
             if (resource.TryGetProperty("scalar", out var scalar))
             {
-                return scalar.GetProperty("value").GetDouble();
+                var amount = scalar.GetProperty("value");
+                return amount.ValueKind == JsonValueKind.Number ? amount.GetDouble() : double.NaN;
             }
 
             return ItemsOf("set", "item").Count() + ItemsOf("ranges", "range").Sum(range =>
@@ -148,11 +156,7 @@ internal sealed partial class TaskFields
 
         /// <summary>A short word that begins with a letter, such as v2 or s3, is no id.</summary>
         private static string HideId(Match word) =>
-            word.Length <= NameLengthMax && char.IsLetter(word.Value[0]) ? word.Value : "*";
-
-        private static string Shorten(string text) => text.Length <= TextLengthMax
-            ? text
-            : $"{TextLengths.Clip(text, TextLengthMax / 2)}{DeterministicRandom.Subject(text):x}";
+            word.Length <= ShortWordLengthMax && char.IsLetter(word.Value[0]) ? word.Value : "*";
 
         private void ReadMember(JsonProperty member, string parent)
         {
@@ -163,7 +167,10 @@ internal sealed partial class TaskFields
             }
 
             var value = member.Value;
-            if (value.ValueKind == JsonValueKind.Object && Lists.Contains(member.Name))
+
+            // The key of a map is the framework's own word, and may be any field's name.
+            if (value.ValueKind == JsonValueKind.Object && Lists.Contains(member.Name)
+                && value.EnumerateObject().All(one => one.Value.ValueKind == JsonValueKind.Array))
             {
                 foreach (var list in value.EnumerateObject())
                 {
@@ -192,6 +199,9 @@ internal sealed partial class TaskFields
                     Fields.Add((path, FieldValue.Of("set")));
                     ReadMessage(value, path);
                     break;
+                case JsonValueKind.String when isBytes && value.TryGetBytesFromBase64(out var data):
+                    AddText(path, Encoding.Latin1.GetString(data));
+                    break;
                 case JsonValueKind.Number when path.Contains("port", StringComparison.Ordinal):
                     Fields.Add((path, FieldValue.OfNumber(HidePorts(value.GetRawText()))));
                     break;
@@ -199,8 +209,7 @@ internal sealed partial class TaskFields
                     Fields.Add((path, FieldValue.OfNumber(value.GetRawText())));
                     break;
                 default:
-                    var bytes = isBytes ? value.GetBytesFromBase64() : null;
-                    AddText(path, bytes is null ? $"{value}" : Encoding.Latin1.GetString(bytes));
+                    AddText(path, $"{value}");
                     break;
             }
         }
@@ -257,7 +266,7 @@ internal sealed partial class TaskFields
         {
             var exact = IsImage(path) ? text : Hide(text);
             var rough = IsImage(path) ? text : WordWithDigit().Replace(exact, HideId);
-            Fields.Add((path, new(Shorten(text), Shorten(exact), Shorten(rough))));
+            Fields.Add((path, new(text, exact, rough)));
         }
 
         private string Hide(string text)

@@ -149,7 +149,9 @@ internal sealed class TaskVersion(IReadOnlyList<ClusterTask> tasks)
 
     private static bool Knows(FieldValue value, string path, Values known)
     {
-        if (known.Plain.Contains(value.Plain) || known.Exact.Contains(value.Exact))
+        // If each task had its own name in a text, that of a sibling is a difference.
+        if (known.Exact.Contains(value.Exact)
+            || (known.Plain.Count == 1 && known.Plain.Contains(value.Plain)))
         {
             return true;
         }

@@ -52,6 +52,10 @@ internal ref struct JsonOutput
     /// with their defaults.</summary>
     public bool OmitsUnset { get; init; }
 
+    /// <summary>Whether NaN is written as a text. A real master writes it bare, which is no JSON.
+    /// </summary>
+    public bool QuotesNaN { get; init; }
+
     /// <summary>Whether the next JSON name or item needs no comma; used to resume writing
     /// later.</summary>
     public readonly bool IsFirst => isFirst;
@@ -141,6 +145,12 @@ internal ref struct JsonOutput
 
     public void Number(double value)
     {
+        if (QuotesNaN && double.IsNaN(value))
+        {
+            Word("NaN"u8);
+            return;
+        }
+
         Ensure(NumberSizeMax);
         used += JsonDouble.Format(value, span[used..]);
     }

@@ -19,6 +19,11 @@ internal sealed class OfferOperations(Simulator simulator)
         var type = info.Type ?? OfferOperationType.Unknown;
         framework.Metrics.CountOperation(type);
         simulator.Metrics.CountOperation(type, OperationState.Finished);
+        if (info is { Type: OfferOperationType.Destroy, Destroy.Volumes: var volumes })
+        {
+            simulator.Observers.OnVolumesDestroyed(framework, agent, ResourceSet.FromWire(volumes));
+        }
+
         if (info.Id is not { } id)
         {
             // The master itself acknowledges an operation that has no id, so the operation is

@@ -15,6 +15,8 @@ public sealed class AnswerTests
     private const string Doubled = "launch api@a=api api@b=api db@c=db db@d=db db@e=db; wait 25; "
         + "disconnect; launch api@f=api api@g=api db@h=db db@i=db db@j=db; wait 50";
 
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 40)];
+
     [Theory]
     [InlineData(Daemon, "apps.log.replicas", "4", "per-agent")]
     [InlineData(Daemon, "apps.log.replicas", "fixed", "any")]
@@ -116,6 +118,43 @@ public sealed class AnswerTests
         }
 
         Assert.Equal(expected, $"{steady.Steady!.Judgement.Verdict}");
+    }
+
+    [SampledTheory(3)]
+    [MemberData(nameof(Seeds))]
+    public void A_pool_that_launches_and_kills_on_demand_gets_a_verdict_and_no_fail(int seed)
+    {
+        var random = new Random(seed);
+        var statement = seed % 2 == 0 ? "" : "apps.agent.replicas = 'any'";
+        var run = new ScriptedRun($"timeout = '30s'\n{statement}\n{ScriptedRun.QuietLinter}");
+        Dictionary<int, int> ends = [];
+        var next = 0;
+
+        for (var second = 0; second < 90; second++)
+        {
+            foreach (var done in ends.Keys.Where(id => ends[id] <= second).ToList())
+            {
+                run.Play($"kill {done}");
+                ends.Remove(done);
+            }
+
+            if (second >= 15 && run.Hand.Stories.Count == 0 && ends.Count > 0)
+            {
+                run.Play($"fail {ends.Keys.Min()}");
+                ends.Remove(ends.Keys.Min());
+            }
+
+            if (second == next)
+            {
+                ends[second] = second + random.Next(6, 15);
+                next += random.Next(2, 7);
+            }
+
+            run.Play(ends.ContainsKey(second) ? $"launch agent@{second}" : "wait 1");
+        }
+
+        Assert.True(run.Story.Verdict is not (Verdict.Fail or Verdict.Open), run.Story.Summary);
+        Assert.True(seed % 2 == 0 || run.Story.Verdict == Verdict.Pass, run.Story.Summary);
     }
 
     [Theory]

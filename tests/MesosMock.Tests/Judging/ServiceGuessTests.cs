@@ -35,8 +35,8 @@ public sealed class ServiceGuessTests
     public void The_rest_of_a_pod_may_be_killed_after_one_of_its_tasks_has_ended(
         string launch, string expected) => AssertOutcome(
         expected,
-        $"{launch} web.1 api.1; wait 20; finish web.1; disconnect; launch web.2; kill api.1; "
-            + "wait 2; launch api.2");
+        $"{launch} web.1 api.1; wait 20; finish web.1; disconnect; {launch} web.2; kill api.1; "
+            + $"wait 2; {launch} api.2");
 
     [Fact]
     public void A_repeated_update_is_no_reason_to_kill_a_replacement() => AssertOutcome(
