@@ -1,8 +1,6 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using MesosMock.Protocol;
-using MesosMock.Protocol.Descriptors;
 using MesosMock.Protocol.V1;
 
 namespace MesosMock.Tests.Combinations;

@@ -1,5 +1,4 @@
 using System.Text;
-using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using MesosMock.Protocol.V1.Scheduler;
 using MesosMock.Tests.Grading;

@@ -1,4 +1,3 @@
-using MesosMock.Protocol;
 using MesosMock.Protocol.V1;
 using WireOffer = MesosMock.Protocol.V1.Offer;
 

@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
-using MesosMock.Tests.Goldens;
 using MesosMock.Tests.Grading;
 using static MesosMock.Observing.Judging.RulingKind;
 
