@@ -470,7 +470,7 @@ internal sealed class ServiceDifferences
     private static ServiceDifference? FindCrowding(AppState app, List<ClusterTask> replacements)
     {
         var before = app.Before.Tasks;
-        var chosen = replacements.FindAll(task => task.Marks.HasPassedOverAgent);
+        var chosen = replacements.FindAll(task => task.Marks.HasPassedOverBetterAgent);
         if (chosen is [] || before.Count < 2 || before.Exists(old => old.Marks.HasPassedOverAgent)
             || before.DistinctBy(old => old.Agent).Count() < before.Count)
         {

@@ -18,6 +18,9 @@ internal struct TaskMarks
     /// its app.</summary>
     public bool HasPassedOverAgent { get; set; }
 
+    /// <summary>Whether that agent also had fewer tasks, and nothing spoke against it.</summary>
+    public bool HasPassedOverBetterAgent { get; set; }
+
     /// <summary>Whether its framework's health has counted the task's present failure.</summary>
     public bool IsFailureCounted { get; set; }
 

@@ -77,6 +77,19 @@ public sealed class TaskFieldsTests
     }
 
     [Theory]
+    [InlineData("wait 1", "Unclear SpreadLost")]
+    [InlineData("on S0; launch a.1=a; on S1; launch b.1=b; on S2; launch c.1=c", "Pass")]
+    public void A_replacement_may_share_an_agent_if_no_other_one_has_fewer_tasks(
+        string others, string expected)
+    {
+        var run = new ScriptedRun().Play("launch web-1.a web-2.a web-3.a", others, "wait 25");
+
+        run.Play("fail web-1.a; on S3; launch web-1.b; wait 50");
+
+        Assert.Equal(expected, run.Outcome);
+    }
+
+    [Theory]
     [InlineData("web-2", "Unclear VersionChanged")]
     [InlineData("web-1", "Pass")]
     public void A_replacement_with_the_name_of_a_sibling_in_its_command_differs(
