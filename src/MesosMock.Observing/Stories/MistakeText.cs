@@ -33,6 +33,8 @@ internal sealed record MistakeText(Finding? Finding, Lapse? Lapse, Instant Start
             {
                 // The keys for the answers stand below this line.
                 { IsAsked: true, Difference: { } difference } => JudgementText.Ask(difference),
+                { Verdict: Verdict.Open, Problem.EndsByItself: false }
+                    when Finding?.Severity == Severity.Warning => $"{line.Summary}; {message}",
                 { Verdict: not Verdict.Weak, Problem.EndsByItself: false }
                     when Finding?.Severity == Severity.Warning => line.Summary,
                 _ when outcome == StoryOutcome.Failed => line.Summary,

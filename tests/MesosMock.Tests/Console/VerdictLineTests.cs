@@ -66,7 +66,8 @@ public sealed class VerdictLineTests
 
         console.Run.Runner.StopInDebugger(seconds: 15);
 
-        Assert.Single(Regex.Matches(console.Wait(0).Screen, "not acknowledged|waits for ACKNOW"));
+        var screen = console.Wait(0).Screen;
+        Assert.True(Regex.Count(screen, "not acknowledged|waits for ACKNOW") == 1, screen);
     }
 
     [Fact]

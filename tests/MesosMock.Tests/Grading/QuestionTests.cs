@@ -29,6 +29,7 @@ public sealed class QuestionTests
     [InlineData(Batch, "stream-quiet", "finite speculates")]
     [InlineData(Queue, "stream-quiet", "speculates")]
     [InlineData(Unstated, "agent-dies", "waits")]
+    [InlineData(Unstated, "agent-dies", "daemon")]
     [InlineData(Unstated, "task-failed", "gang")]
     [InlineData(Unstated, "task-rare-ends", "ignores-error")]
     [Trait(Tier.Name, Tier.Verdicts)]
@@ -50,15 +51,6 @@ public sealed class QuestionTests
 
         Task<GradeResult> RunAsync(string answer) => SimulatedGrade.RunAsync(
             Services.GetValueOrDefault(design) ?? TraitsOf(design), PlanOf(statement + answer, id));
-    }
-
-    [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
-    public async Task A_daemon_that_follows_the_agents_is_asked_nothing_when_one_is_replaced()
-    {
-        var grade = await SimulatedGrade.RunAsync(Services["daemon"], PlanOf("", "agent-dies"));
-
-        Assert.Equal("", SimulatedGrade.NotPassed(grade));
     }
 
     [Fact]
