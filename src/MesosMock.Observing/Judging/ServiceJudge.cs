@@ -207,6 +207,10 @@ internal sealed class ServiceJudge(
         : app.Kills.Count > 1 && _lasting.Values.Any(
             one => one.HasLasted && one.Difference.App.Name == app.Name && IsOfScaling(one.Ruling));
 
+    /// <summary>A pool always has some task that starts or ends, but none that is stuck.</summary>
+    private bool IsUsualChange(ClusterTask task) => _pools.Contains(task.App) && (task.IsKillAsked
+        || cluster.Now - task.LaunchedAt < _design.CalmTime * cluster.Clock.Speed);
+
     /// <summary>An upgrade may let each new task run for a while before its next step.</summary>
     private TimeSpan ExtraTimeOf(ServiceDifference difference) =>
         difference.Kind == DifferenceKind.Changed ? _design.CalmTime : TimeSpan.Zero;
@@ -490,7 +494,7 @@ internal sealed class ServiceJudge(
         }
 
         if (tasks.Busy is not { } busy || (hasStatedHealth && StatedReplicas is null)
-            || _pools.Contains(busy.App))
+            || IsUsualChange(busy))
         {
             return null;
         }

@@ -56,7 +56,8 @@ public sealed class AsBeforeLawTests
         {
             var end = run.Act(line, 45).End;
             Assert.StartsWith($"work grew from {before} to {before + 1} tasks", end);
-            Assert.EndsWith($"if no, apps.work.replicas = {before}", end);
+            Assert.Contains($"if no, apps.work.replicas = {before}; ", end);
+            Assert.EndsWith($"if it wants {before + 1}, apps.work.replicas = {before + 1}", end);
         }
 
         var export = run.Export(run.Stories[^1].Sequence);

@@ -263,9 +263,17 @@ public sealed class EveryFaultTests
             };
         }
 
-        if (fault is "operation.dropped" or "agent.gone-by-operator")
+        if (fault is "agent.gone-by-operator")
         {
             cluster = cluster with { Design = new() { Replicas = 3 } };
+        }
+
+        if (fault is "operation.dropped")
+        {
+            // The framework reserves a disk for each task, and never uses it.
+            const string Spares = "replicas = 3\napps.'*'.versions = 'mixed'";
+            var stated = JobAccountTests.OptionsOf("never", Spares).Cluster.Design;
+            cluster = cluster with { Design = stated };
         }
 
         var tasks = cluster.TaskState with { FollowCapabilities = true };
