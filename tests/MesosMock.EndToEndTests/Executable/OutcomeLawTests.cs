@@ -97,7 +97,10 @@ public sealed class OutcomeLawTests
         {
             Ending.NoFramework => "exit 1",
             Ending.Fails or Ending.IsUnjudged => "exec $0 demo-framework $1 --bug no-relaunch",
-            Ending.LosesReport => $"echo mine > {Page}; exec $0 demo-framework $1",
+
+            // The mock's first page would replace a file that the shell has only just opened.
+            Ending.LosesReport => $"until [ -s {Page} ]; do sleep 0.1; done; "
+                + $"echo mine > {Page}; exec $0 demo-framework $1",
             _ => $"touch {_folder.PathOf("started")}; exec $0 demo-framework $1",
         };
 
