@@ -252,7 +252,11 @@ internal sealed class StoryRecorder(Observers observers, Judges judges) : IInjec
         }
 
         var problems = Polls.FindProblems();
-        var start = new StoryStart(action, result, observers) { IsStep = repaired is not [] };
+        var start = new StoryStart(action, result, observers)
+        {
+            IsStep = repaired is not [],
+            IsAmidStory = IsFollowing,
+        };
         var own = start.NeedsOwnStory(entries) ? Begin(start) : null;
         Reach.AfterAction(action.Action.Info, own, repaired);
         own?.LackBefore = judges.All.Where(own.Frameworks.Includes).Sum(judge => judge.Lack);

@@ -7,12 +7,16 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Obser
     /// <summary>Whether the action has ended other stories, and so is a step of them.</summary>
     public bool IsStep { get; init; }
 
+    /// <summary>Whether an earlier story awaits its verdict.</summary>
+    public bool IsAmidStory { get; init; }
+
     private ActionRole Role => action.Action.Info.Role;
 
     private IClusterFacts Cluster => observers.Cluster;
 
     /// <summary>
     /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster.
+    /// The messages that it releases amid a failure belong to that one's story.
     /// Other repairs always need one, since programs ask for it by their number.
     /// </summary>
     public bool NeedsOwnStory(List<JournalEntry> entries)
@@ -24,7 +28,8 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Obser
 
         return action.Action is not UndoAction
             || result.Touched.Count > 0
-            || entries.Exists(entry => entry.Kind is JournalKind.Fault or JournalKind.Event);
+            || entries.Exists(entry => entry.Kind == JournalKind.Fault
+                || (entry.Kind == JournalKind.Event && !IsAmidStory));
     }
 
     /// <param name="rules">The fault rules that the action has added.</param>

@@ -230,6 +230,20 @@ public sealed class ActionEffectTests
     public void An_undo_that_releases_a_held_event_has_its_own_story() => Assert.Equal(
         "undo", new ScriptedRun().Play("break event(OFFERS); wait 10; undo").Story.Line);
 
+    [Theory]
+    [InlineData("", "Fail")]
+    [InlineData("launch web.2", "Pass")]
+    public void An_undo_that_releases_a_held_event_amid_a_failure_shares_its_story(
+        string answer, string expected)
+    {
+        var run = new ScriptedRun().Play("launch web.1; wait 20; break event(UPDATE)");
+        var breakpoint = run.Hand.Cluster.Simulator.Actions.History.NewestFirst.First();
+
+        run.Play($"fail web.1; wait 1; undo {breakpoint.Result.Sequence}", answer, "wait 150");
+
+        Assert.Equal(expected, $"{Assert.Single(run.Hand.Stories).Verdict}");
+    }
+
     [Fact]
     public void The_undo_of_a_repaired_action_leaves_the_same_failure_of_a_later_one()
     {
