@@ -121,12 +121,27 @@ internal sealed class WorkLanes(Observers observers)
         }
     }
 
-    /// <summary>Leaves out the work of which nobody knows whether it runs again.</summary>
-    public void DropUntraced()
+    /// <summary>Leaves out the work of which nobody knows whether it runs again, and adds missing
+    /// services whose loss was beyond the limits.</summary>
+    public void FollowMissing()
     {
         var untraced = _services.Works.Concat(_jobs.Works).Where(
             work => work.Newest is { IsUntraced: true } task && task.State != TaskState.Running);
         untraced.ToList().ForEach(Drop);
+        if (IncompleteUntil is null)
+        {
+            return;
+        }
+
+        // A task that has run again since its first loss would seem to have been down all the time.
+        var missing = Cluster.FrameworkTable.Known.SelectMany(known => known.Succession.Unreplaced)
+            .Where(task => FindWork(task) is null && !task.Framework.IsPhantom
+                && task.Marks.DownSince <= task.OverAt && observers.IsService(task))
+            .Take(NewWorkPerSecondMax - _services.Works.Count(work => work.IsOpen));
+        foreach (var task in missing)
+        {
+            Record(task, AddWork(task), LaneStates.PhaseOf(task), task.State, task.OverAt);
+        }
     }
 
     private static (FrameworkId, int) KeyOf(ClusterTask task) => (task.Framework.Id, task.Replica);
@@ -174,6 +189,11 @@ internal sealed class WorkLanes(Observers observers)
             return null;
         }
 
+        return AddWork(task);
+    }
+
+    private Work AddWork(ClusterTask task)
+    {
         var isService = observers.IsService(task);
         var owner = TimelineHistory.Clip(task.Framework.Info.Name);
         var work = new Work(ChooseName(task, owner), task.Framework.Id, owner, isService);
@@ -215,11 +235,13 @@ internal sealed class WorkLanes(Observers observers)
         work.Keys.Add(KeyOf(task));
     }
 
-    private void Record(ClusterTask task, Work work, Phase phase, TaskState state)
+    private void Record(
+        ClusterTask task, Work work, Phase phase, TaskState state, Instant? since = null)
     {
+        var at = since ?? Cluster.Now;
         var place = PlaceOf(task, work);
-        var lane = place < 0 ? CreateLane(task, work) : work.Lanes[place];
-        var next = new Stretch(Now, phase, EnumNames<TaskState>.Name(state));
+        var lane = place < 0 ? CreateLane(task, work, at) : work.Lanes[place];
+        var next = new Stretch(SecondsOf(at), phase, EnumNames<TaskState>.Name(state));
         var changed = TimelineHistory.Continue(lane, next, StretchesMax);
         var isWanted = task.IsKillAsked || task.Framework.HasLeft;
         if (isWanted && phase == Phase.Ended && state is TaskState.Killed or TaskState.Unknown)
@@ -244,7 +266,7 @@ internal sealed class WorkLanes(Observers observers)
         }
     }
 
-    private Lane CreateLane(ClusterTask task, Work work)
+    private Lane CreateLane(ClusterTask task, Work work, Instant until)
     {
         var launchedAt = SecondsOf(task.LaunchedAt);
         var lane = new Lane(LaneKind.Task, TimelineHistory.Clip(task.Id.Value), work.Name)
@@ -255,7 +277,7 @@ internal sealed class WorkLanes(Observers observers)
             IsService = work.IsService,
             LaunchedAt = launchedAt,
         };
-        if (task.OverAt < Cluster.Now)
+        if (task.OverAt < until)
         {
             // Its earlier loss was not recorded, so it must not seem to have run all the time.
             return lane;
@@ -269,7 +291,7 @@ internal sealed class WorkLanes(Observers observers)
         }
 
         var running = EnumNames<TaskState>.Name(TaskState.Running);
-        var from = Math.Clamp(SecondsOf(ranAt), launchedAt, Now);
+        var from = Math.Clamp(SecondsOf(ranAt), launchedAt, SecondsOf(until));
         return TimelineHistory.Continue(lane, new(from, Phase.Well, running));
     }
 

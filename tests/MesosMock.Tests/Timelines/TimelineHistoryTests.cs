@@ -1,4 +1,5 @@
 using MesosMock.Tests.Grading;
+using MesosMock.Tests.Judging;
 using MesosMock.Tests.Stories;
 
 namespace MesosMock.Tests.Timelines;
@@ -129,6 +130,36 @@ public sealed class TimelineHistoryTests
         Assert.True(timeline.IsIncomplete);
     }
 
+    [Theory]
+    [InlineData(300, 299, 1)]
+    [InlineData(1700, 0, WorkLanes.NewWorkPerSecondMax)]
+    public void A_wide_loss_has_rows_for_tasks_that_stay_missing(int lost, int replaced, int rows)
+    {
+        var names = Enumerable.Range(0, lost).Select(number => $"web-{number}").ToList();
+        var run = new ScriptedRun().Play(
+            $"tasks-per-offer {lost}; resources cpus:0.01,mem:1", Launch(names, "old"));
+        Assert.Equal(lost, run.Framework.ListedTasks.Count());
+        var lostAt = TimelineOf(run.Hand.Cluster).Seconds;
+        run.Play("tasks force all LOST --mode all; wait 2");
+
+        if (replaced > 0)
+        {
+            run.Play(Launch(names.Take(replaced), "new"));
+        }
+
+        var missing = TimelineOf(run.Hand.Cluster).Lanes
+            .Where(lane => lane.Kind == LaneKind.Task)
+            .GroupBy(lane => lane.Work, (_, lanes) => lanes.Last().Stretches)
+            .Where(stretches => stretches[^1].Phase == Phase.Ended)
+            .ToList();
+        Assert.Equal(rows, missing.Count);
+        Assert.All(missing, stretches => Assert.Equal(
+            (Phase.Well, lostAt), (stretches[^2].Phase, stretches[^1].From)));
+
+        static string Launch(IEnumerable<string> names, string id) =>
+            $"launch {string.Join(' ', names.Select(name => $"{name}@{name}.{id}"))}";
+    }
+
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
     public void A_long_crash_loop_does_not_displace_a_missing_service()
@@ -139,7 +170,8 @@ public sealed class TimelineHistoryTests
 
         for (var i = 0; i < WorkLanes.TasksMax; i++)
         {
-            run.Act("tasks force all LOST", 2);
+            Assert.True(run.Cluster.Apply(new Command.Act("tasks force all LOST")).IsSuccess);
+            run.Runner.Wait(2);
         }
 
         var lanes = TimelineOf(run.Cluster).Lanes;
