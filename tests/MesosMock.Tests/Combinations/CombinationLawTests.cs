@@ -12,13 +12,13 @@ public sealed class CombinationLawTests(Xunit.Abstractions.ITestOutputHelper out
 
     [Fact]
     [Trait(Tier.Name, Tier.Verdicts)]
-    public Task The_law_holds_for_some_combinations() => AssertLawAsync(first: 11, count: 200);
+    public Task The_law_holds_for_some_combinations() => AssertLawAsync(first: 11, count: 60);
 
     [Fact]
     [Trait(Tier.Name, Tier.Sweeps)]
     public Task The_law_holds_for_many_combinations()
     {
-        var seeds = Environment.GetEnvironmentVariable("MESOSMOCK_LAW_SEEDS") ?? "211 1850";
+        var seeds = Environment.GetEnvironmentVariable("MESOSMOCK_LAW_SEEDS") ?? "71 1990";
         var numbers = Array.ConvertAll(seeds.Split(' '), int.Parse);
         return AssertLawAsync(numbers[0], numbers[1]);
     }

@@ -68,7 +68,7 @@ public sealed class FieldLawTests
         Assert.True(story.Verdict == (harm is null ? Verdict.Pass : Verdict.Unclear), story.End);
     }
 
-    [SampledTheory(1, WithBug = "Unclear")]
+    [SampledTheory(1, VerdictCases = 2, WithBug = "Unclear")]
     [InlineData(Template.Docker, "change resources[1].scalar.value", "Unclear")]
     [InlineData(Template.Docker, "swap labels", "Unclear")]
     [InlineData(Template.Docker, null, "Pass")]

@@ -31,7 +31,7 @@ public sealed class BoardLawTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(0, 8)];
 
-    [SampledTheory(0, VerdictCases = 2)]
+    [SampledTheory(0, VerdictCases = 1)]
     [MemberData(nameof(Seeds))]
     public void Each_agent_appears_once_no_trouble_is_hidden_and_no_failure_moves_an_agent(
         int block)
@@ -58,7 +58,7 @@ public sealed class BoardLawTests
         Assert.InRange(troubles, 100, int.MaxValue);
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Seeds))]
     public void The_cursor_keeps_its_subject_in_each_terminal_and_one_key_visits_all_trouble(
         int block)

@@ -11,7 +11,7 @@ public sealed class UndoLawTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 40)];
 
-    [SampledTheory(1)]
+    [SampledTheory(1, VerdictCases = 5)]
     [MemberData(nameof(Seeds))]
     public void Each_undo_ends_the_newest_action_that_still_acts(int seed)
     {

@@ -28,7 +28,7 @@ public sealed class WideTextTests
             new BoardConsole(new(agents, prefix: prefix)).Press("Down Down").Screen;
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData("订", "QQ", 2, 120)]
     [InlineData("q\u0301", "Q", 30, 80)]
     public void Names_shift_nothing_in_panes_and_dialogs(

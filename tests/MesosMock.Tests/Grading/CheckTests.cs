@@ -63,9 +63,11 @@ public sealed class CheckTests
         [Bug.RepeatsLaunchBlindly] = "call-ambiguous twice",
     };
 
+    public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 20)];
+
     public static TheoryData<Bug> Bugs => [.. OfServices.Keys];
 
-    [SampledTheory(0, VerdictCases = 6)]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Bugs))]
     public async Task A_framework_bug_fails_the_expected_grading_checks_and_no_others(Bug bug)
     {
@@ -110,7 +112,7 @@ public sealed class CheckTests
                 .Where(bug => bug < DeepBugTests.First));
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(1, true)]
     [InlineData(2, false)]
     public async Task A_correct_service_passes_all_grading_checks_without_an_error_or_a_warning(
@@ -141,15 +143,13 @@ public sealed class CheckTests
         Assert.Equal(("", 42), (Problems(grade), grade.Count(Verdict.Pass)));
     }
 
-    [Fact]
-    public async Task A_correct_service_passes_quick_grading_with_each_of_twenty_seeds()
+    [SampledTheory(0, VerdictCases = 4)]
+    [MemberData(nameof(Seeds))]
+    public async Task A_correct_service_passes_quick_grading_with_any_seed(int seed)
     {
-        foreach (var seed in Enumerable.Range(1, 20))
-        {
-            var grade = await RunAsync(new(), Quick(seed));
+        var grade = await RunAsync(new(), Quick(seed));
 
-            Assert.Equal((seed, 12), (seed, grade.Count(Verdict.Pass)));
-        }
+        Assert.Equal(12, grade.Count(Verdict.Pass));
     }
 
     [Theory]

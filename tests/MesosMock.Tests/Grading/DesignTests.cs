@@ -41,7 +41,7 @@ public sealed class DesignTests
 
     public static TheoryData<string> Names => [.. Designs.Keys];
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 6)]
     [MemberData(nameof(Names))]
     public async Task Each_correct_framework_design_passes_the_quick_grading_profile(string name)
     {
@@ -50,7 +50,7 @@ public sealed class DesignTests
         Assert.Equal("", NotPassed(grade));
     }
 
-    [SampledTheory(0, VerdictCases = 2)]
+    [SampledTheory(0, VerdictCases = 1)]
     [MemberData(nameof(Names))]
     public async Task No_grading_check_fails_or_is_unclear_for_a_correct_framework_design(
         string name)

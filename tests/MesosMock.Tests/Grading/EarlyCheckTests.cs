@@ -20,8 +20,7 @@ public sealed class EarlyCheckTests
         Assert.InRange(grade.Checks[0].Duration.TotalSeconds, 30, 35);
     }
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(nameof(Bug.IgnoresFailed))]
     [InlineData(nameof(Bug.KeepsReplacedTasks))]
     [InlineData(nameof(Bug.HasNoFailoverTimeout))]

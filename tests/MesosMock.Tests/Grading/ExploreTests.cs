@@ -60,12 +60,11 @@ public sealed class ExploreTests
         Assert.Equal(Verdict.Pass, await PlayAsync(finding, new()));
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(Mishap.Redirect, "master-redirects")]
     [InlineData(Mishap.RefusedSubscribe, "master-down|conn.refused")]
     [InlineData(Mishap.RefusedCall, "conn.refused")]
     [InlineData(Mishap.CutRecord, "wire.corrupt")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task Explore_writes_a_scenario_that_reproduces_a_crash_on_a_connection_failure(
         Mishap mishap, string troubles)
     {

@@ -257,7 +257,7 @@ public sealed class GraderTests
         Assert.Contains("only flawed has", GradeText.DescribeFramework(grade.Facts));
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 2)]
     [InlineData(Bug.None, "", 39)]
     [InlineData(Bug.HoldsOffers, "offer-share wrong", 39)]
     [InlineData(Bug.DropsWorkWithoutOffers, "offer-drought lost, offer-small unclear, "

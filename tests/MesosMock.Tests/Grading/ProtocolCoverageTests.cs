@@ -123,8 +123,7 @@ public sealed class ProtocolCoverageTests
             row.IfIgnoring is "pass" or "weak" or "unclear", row.Harmless is not null));
     }
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 12)]
     [MemberData(nameof(Names))]
     public async Task Grade_tells_handling_ignoring_and_crashing_apart_for_each_protocol_message(
         string name)

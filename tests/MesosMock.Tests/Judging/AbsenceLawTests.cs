@@ -38,7 +38,7 @@ public sealed class AbsenceLawTests
             .Select(fault => $"fault add {fault.Id} --target agent(S3)"),
     ];
 
-    [SampledTheory(1)]
+    [SampledTheory(1, VerdictCases = 6)]
     [MemberData(nameof(Failures))]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_failure_has_the_same_verdict_if_the_framework_is_away(string failure)
@@ -91,7 +91,7 @@ public sealed class AbsenceLawTests
         Assert.Equal(Verdict.Pass, next.Verdict);
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 5)]
     [MemberData(nameof(Failures))]
     public async Task An_export_stops_the_framework_as_its_user_has(string failure)
     {

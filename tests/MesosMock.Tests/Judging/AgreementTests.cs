@@ -131,7 +131,7 @@ public sealed partial class AgreementTests
 
     public static TheoryData<string> Names => [.. Rows.Keys];
 
-    [SampledTheory(1, WithBug = "it is not replaced")]
+    [SampledTheory(1, VerdictCases = 10, WithBug = "it is not replaced")]
     [MemberData(nameof(Names))]
     public async Task All_ways_of_judging_a_framework_recovery_give_the_same_verdict(
         string name)

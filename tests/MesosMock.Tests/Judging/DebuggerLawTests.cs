@@ -46,7 +46,7 @@ public sealed class DebuggerLawTests
 
     private static IEnumerable<int> Moments => Enumerable.Range(-1, CallsMax + 2);
 
-    [SampledTheory(0, VerdictCases = 3)]
+    [SampledTheory(0, VerdictCases = 1)]
     [MemberData(nameof(Cases))]
     public void A_correct_framework_passes_wherever_it_stops(string framework, string failure)
     {
@@ -66,7 +66,7 @@ public sealed class DebuggerLawTests
         Assert.True(stops >= 4, $"only {stops} stops");
     }
 
-    [SampledTheory(1)]
+    [SampledTheory(1, VerdictCases = 4)]
     [MemberData(nameof(Cases))]
     public void Some_of_the_same_stops_fail_with_the_limits_on(string framework, string failure)
     {

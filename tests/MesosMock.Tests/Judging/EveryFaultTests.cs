@@ -143,7 +143,7 @@ public sealed class EveryFaultTests
     /// <summary>The verdicts are those of the task's story, and of a test that expects a recovery
     /// from both failures.</summary>
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public void A_fault_added_after_a_task_failure_fires_and_does_not_fail_a_correct_framework()
     {
         var lines = new List<string>();

@@ -16,7 +16,7 @@ public sealed class HealthLawTests
 
     public static TheoryData<Bug> Bugs => [.. Enum.GetValues<Bug>()];
 
-    [SampledTheory(0, VerdictCases = 5)]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Designs))]
     public void The_line_of_each_design_agrees_with_its_judges(string design)
     {
@@ -28,7 +28,7 @@ public sealed class HealthLawTests
         Assert.Contains(seen, one => one.HasOpenProblem);
     }
 
-    [SampledTheory(1, WithBug = nameof(Bug.IgnoresLost), VerdictCases = 12)]
+    [SampledTheory(1, WithBug = nameof(Bug.IgnoresLost), VerdictCases = 4)]
     [MemberData(nameof(Bugs))]
     public void The_line_of_each_bug_agrees_with_its_judges(Bug bug)
     {

@@ -37,7 +37,7 @@ public sealed class JobAccountTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, 150)];
 
-    [SampledTheory(1, VerdictCases = 50)]
+    [SampledTheory(1, VerdictCases = 16)]
     [MemberData(nameof(Seeds))]
     [Trait(Tier.Name, Tier.Fast)]
     public void The_account_of_a_random_job_framework_equals_its_own_record(int seed)
@@ -83,7 +83,7 @@ public sealed class JobAccountTests
         T Draw<T>(T[] values) => values[random.Next(values.Length)];
     }
 
-    [SampledTheory(0, VerdictCases = 50)]
+    [SampledTheory(0, VerdictCases = 16)]
     [MemberData(nameof(Seeds))]
     public void A_pass_names_its_reason_if_more_jobs_are_lost_or_twice_than_before(int seed)
     {

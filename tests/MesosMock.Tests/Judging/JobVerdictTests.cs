@@ -162,7 +162,7 @@ public sealed class JobVerdictTests
 
     public static TheoryData<string> LookalikeNames => [.. Lookalikes.Keys];
 
-    [SampledTheory(1, WithBug = "the queue stops")]
+    [SampledTheory(1, VerdictCases = 14, WithBug = "the queue stops")]
     [MemberData(nameof(Names))]
     [Trait(Tier.Name, Tier.Fast)]
     public async Task All_ways_of_judging_jobs_give_the_verdict_of_the_table(string name)

@@ -50,7 +50,7 @@ public sealed class NoEffectLawTests
     public static TheoryData<string> IdleLines =>
         [.. Idle.Except([Withhold]), EmptyAgent, "agents kill agent(S0)", "fault add kill.lost"];
 
-    [SampledTheory(1, WithBug = "no replacement")]
+    [SampledTheory(1, VerdictCases = 3, WithBug = "no replacement")]
     [MemberData(nameof(Names))]
     [Trait(Tier.Name, Tier.Fast)]
     public void An_idle_action_changes_no_verdict_during_the_problem_or_the_calm_time(string name)

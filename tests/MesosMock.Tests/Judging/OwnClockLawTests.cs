@@ -32,7 +32,7 @@ public sealed class OwnClockLawTests
         from cause in Causes
         select new object[] { design, cause };
 
-    [SampledTheory(1)]
+    [SampledTheory(1, VerdictCases = 6)]
     [MemberData(nameof(DesignsAndCauses))]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_dropped_task_fails_at_the_limit_beside_a_cause_that_fires_again(

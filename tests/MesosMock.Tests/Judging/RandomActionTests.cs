@@ -42,7 +42,7 @@ public sealed class RandomActionTests
 
     public static TheoryData<int> Seeds => [.. Enumerable.Range(1, Runs)];
 
-    [SampledTheory(0, VerdictCases = 4)]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Seeds))]
     public void Under_random_failures_only_a_broken_framework_gets_a_failing_verdict(int seed)
     {
@@ -55,6 +55,7 @@ public sealed class RandomActionTests
     }
 
     [SampledTheory(0, VerdictCases = 1)]
+    [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 2)]
     [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 14)]
     [InlineData(Bug.IgnoresLost, nameof(Damage.Lost), 9)]
     [InlineData(Bug.KeepsReplacedTasks, nameof(Damage.Twice), 6)]

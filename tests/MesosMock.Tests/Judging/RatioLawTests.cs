@@ -13,8 +13,7 @@ public sealed class RatioLawTests
     private const string Ratio = "ratio set task_failed=0.4 --every 5s";
     private const int Services = 3;
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(1, Ratio)]
     [InlineData(2, "ratio set task_lost=0.3 task_failed=0.3 --every 4s")]
     public void A_correct_framework_has_one_steady_line_with_the_numbers_of_the_journal(
@@ -51,8 +50,7 @@ public sealed class RatioLawTests
         Assert.Equal(1, counts[^1]);
     }
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(Ratio)]
     [InlineData("tasks force task({task}) FAILED")]
     public void A_broken_framework_fails_once_and_has_no_countdown_afterwards(string line)

@@ -86,7 +86,7 @@ public sealed partial class AgreementTests
 
     public static TheoryData<string> DesignNames => [.. Designs.Keys];
 
-    [SampledTheory(0, VerdictCases = 12)]
+    [SampledTheory(0, VerdictCases = 4)]
     [MemberData(nameof(DesignRows))]
     public async Task With_health_criteria_or_a_probe_every_recovery_verdict_is_correct(
         string name, Bug bug, string failure, int lasts)
@@ -98,7 +98,7 @@ public sealed partial class AgreementTests
         Assert.True(judgements.All(one => IsTrue(one, bug)), $"{Tell(judgements)}\n{export}");
     }
 
-    [SampledTheory(0, VerdictCases = 12)]
+    [SampledTheory(0, VerdictCases = 4)]
     [MemberData(nameof(DesignRows))]
     public async Task Without_health_criteria_or_a_probe_no_wrong_verdict_is_marked_as_certain(
         string name, Bug bug, string failure, int lasts)

@@ -36,7 +36,7 @@ public sealed class UpgradeTests
         }
     }
 
-    [SampledTheory(2)]
+    [SampledTheory(2, VerdictCases = 40)]
     [MemberData(nameof(Moments))]
     [Trait(Tier.Name, Tier.Fast)]
     public void A_correct_upgrade_passes_whenever_the_failure_comes(

@@ -12,7 +12,7 @@ public sealed class ReleasedExportTests
     public static TheoryData<string> Files =>
         [.. ReleasedFiles.NamesIn(ReleasedFiles.Exports).Except([Results])];
 
-    [SampledTheory(1)]
+    [SampledTheory(1, VerdictCases = 5)]
     [MemberData(nameof(Files))]
     public async Task A_stored_export_keeps_its_results(string file)
     {

@@ -54,7 +54,7 @@ public sealed class AgentFailureLawTests
 
     public static TheoryData<string> Failures => [.. OfSeveralAgents, .. OfOneAgent];
 
-    [SampledTheory(0, VerdictCases = 5)]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Failures))]
     public async Task The_export_of_any_failure_of_agents_is_red_only_with_the_bug(
         string failure) =>

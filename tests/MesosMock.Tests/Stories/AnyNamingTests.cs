@@ -26,7 +26,7 @@ public sealed class AnyNamingTests
         from seed in Enumerable.Range(1, Forms)
         select new object[] { failure, seed };
 
-    [SampledTheory(1, VerdictCases = 29)]
+    [SampledTheory(1, VerdictCases = 10)]
     [MemberData(nameof(Cases))]
     [Trait(Tier.Name, Tier.Fast)]
     public Task An_export_fails_with_the_bug_and_passes_without_it_for_any_names_and_ids(

@@ -71,7 +71,7 @@ public sealed class ExportedBugTests
     /// reveals it. They come one at a time, so bugs that need a coincidence are left out.
     /// </summary>
     [Fact]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [Trait(Tier.Name, Tier.Sweeps)]
     public async Task Every_failed_recovery_is_exported_as_a_scenario_that_fails_too()
     {
         var found = new List<string>();

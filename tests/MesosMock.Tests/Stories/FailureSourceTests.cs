@@ -86,7 +86,7 @@ public sealed class FailureSourceTests
         Assert.Equal(["task_lost_recovered", "agent_restarted", "resources_lost"], others);
     }
 
-    [Theory]
+    [SampledTheory(0, VerdictCases = 5)]
     [MemberData(nameof(SourceNames))]
     public async Task A_failure_from_the_file_has_a_failed_story_and_a_test_with_two_sides(
         string source)

@@ -8,8 +8,7 @@ public sealed class LateStoryTests
     private const string Ratio = "ratio set task_failed=0.2 --every 30s";
     private const string Failure = "tasks force task:work-1 FAILED";
 
-    [Theory]
-    [Trait(Tier.Name, Tier.Verdicts)]
+    [SampledTheory(0, VerdictCases = 3)]
     [InlineData(Ratio)]
     [InlineData("ratio set task_failed=0.0001 --every 30s")]
     [InlineData("ratio set task_dropped=0.01")]

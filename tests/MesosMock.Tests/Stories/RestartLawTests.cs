@@ -35,7 +35,7 @@ public sealed class RestartLawTests
 
     public static TheoryData<Design> Designs => [.. Enum.GetValues<Design>()];
 
-    [SampledTheory(1, VerdictCases = 8)]
+    [SampledTheory(1, VerdictCases = 3)]
     [MemberData(nameof(Cases))]
     [Trait(Tier.Name, Tier.Fast)]
     public async Task A_bug_that_needs_the_restart_fails_story_export_and_replay(

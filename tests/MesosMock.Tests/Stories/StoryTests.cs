@@ -135,12 +135,11 @@ public sealed class StoryTests
 
     /// <summary>Compares a story's verdict with a scenario's on the same cluster, 70 s after the
     /// action.</summary>
-    [Theory]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData(Fail)]
     [InlineData("agents kill agent({agent})")]
     [InlineData("agents partition agent({agent}) --return-after 20s")]
     [InlineData("frameworks disconnect all")]
-    [Trait(Tier.Name, Tier.Verdicts)]
     public async Task A_story_says_recovered_exactly_if_a_scenario_reaches_steady(
         string line)
     {

@@ -38,7 +38,7 @@ public sealed class TaskFailureLawTests
 
     public static TheoryData<string> Failures => [.. OfOneAgent, .. OfSeveralAgents];
 
-    [SampledTheory(0, VerdictCases = 4)]
+    [SampledTheory(0, VerdictCases = 2)]
     [MemberData(nameof(Failures))]
     public Task The_export_of_any_failure_of_tasks_is_red_only_with_the_bug(string failure) =>
         AssertLawAsync(LawOf(failure), IsOneAction(failure) ? 0.75 : 0.5);
@@ -51,7 +51,7 @@ public sealed class TaskFailureLawTests
     public Task The_export_of_unlike_services_is_red_only_with_the_bug(string line, bool isWide) =>
         AssertLawAsync(new(line) { HasUnlikeServices = true, HitsSeveralAgents = isWide });
 
-    [SampledTheory(0, VerdictCases = 2)]
+    [SampledTheory(0, VerdictCases = 1)]
     [InlineData("tasks force task({A1},{A2}) LOST")]
     [InlineData("agents kill agent({A}) --detect 1s")]
     [InlineData("fault add agent.gone-by-operator --at 2s")]
