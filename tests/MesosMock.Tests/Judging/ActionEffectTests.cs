@@ -216,6 +216,22 @@ public sealed class ActionEffectTests
         Assert.Equal(isLate, Recovery.Decide(observers.Awaited.History, question).IsLate);
     }
 
+    [Theory]
+    [InlineData("wait 5", true)]
+    [InlineData("disconnect; wait 5", false)]
+    public void A_fault_of_calls_may_mislead_a_framework_only_on_the_same_stream(
+        string between, bool mayBeMisled)
+    {
+        var run = new ScriptedRun().Play("launch web.1; wait 20");
+        run.Play("fault add call.status-noise --max 1 status=503; wait 10");
+
+        run.Play(between, "launch api.1");
+
+        var task = run.Framework.Tasks.Single(one => one.Info.Name == "api");
+        var account = run.Observers.ServicesOf(run.Framework);
+        Assert.Equal(mayBeMisled, account.MayBeMisledAbout(task, run.Observers.Cluster));
+    }
+
     [Fact]
     public void An_undo_whose_tasks_have_ended_is_no_repair()
     {

@@ -151,6 +151,11 @@ public sealed partial class AgreementTests
         }
     }
 
+    [Fact]
+    [Trait(Tier.Name, Tier.Verdicts)]
+    public Task An_offer_that_ends_with_its_agent_needs_no_answer() =>
+        All_ways_of_judging_a_framework_recovery_give_the_same_verdict("an empty agent dies");
+
     [SampledTheory(1)]
     [InlineData(Bug.None, "Pass")]
     [InlineData(Bug.NeverReconciles, "Weak")]
