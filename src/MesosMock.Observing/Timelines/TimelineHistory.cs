@@ -71,7 +71,8 @@ internal sealed class TimelineHistory(Observers observers, StoryRecorder stories
     public Timeline Read()
     {
         EndTurn();
-        _work.FollowMissing();
+        _work.DropUntraced();
+        _work.AddMissing();
         Lane[] tasks = [.. _work.All];
         var living = Cluster.FrameworkTable.Known.Where(framework => !framework.IsPhantom)
             .Sum(framework => framework.TaskCounts.Living);

@@ -16,6 +16,9 @@ internal sealed class WorkLanes(Observers observers)
     /// <summary>The most pieces of work that get their first lane in one second.</summary>
     public const int NewWorkPerSecondMax = 100;
 
+    /// <summary>Missing services get a late lane until this many of them have one.</summary>
+    public const int MissingMax = 100;
+
     private const int StretchesMax = 12;
 
     // How many of the oldest pieces of work are searched for one that runs again.
@@ -121,27 +124,34 @@ internal sealed class WorkLanes(Observers observers)
         }
     }
 
-    /// <summary>Leaves out the work of which nobody knows whether it runs again, and adds missing
-    /// services whose loss was beyond the limits.</summary>
-    public void FollowMissing()
+    /// <summary>Leaves out the work of which nobody knows whether it runs again.</summary>
+    public void DropUntraced()
     {
         var untraced = _services.Works.Concat(_jobs.Works).Where(
             work => work.Newest is { IsUntraced: true } task && task.State != TaskState.Running);
         untraced.ToList().ForEach(Drop);
+    }
+
+    /// <summary>Adds the missing services whose loss was beyond the limits.</summary>
+    public void AddMissing()
+    {
         if (IncompleteUntil is null)
         {
             return;
         }
 
-        // A task that has run again since its first loss would seem to have been down all the time.
-        var missing = Cluster.FrameworkTable.Known.SelectMany(known => known.Succession.Unreplaced)
-            .Where(task => FindWork(task) is null && !task.Framework.IsPhantom
-                && task.Marks.DownSince <= task.OverAt && observers.IsService(task))
-            .Take(NewWorkPerSecondMax - _services.Works.Count(work => work.IsOpen));
-        foreach (var task in missing)
+        var byLane = Cluster.FrameworkTable.Known.Where(known => !known.IsPhantom)
+            .SelectMany(known => known.Succession.Unreplaced)
+            .Where(task => observers.IsService(task))
+            .ToLookup(task => FindWork(task) is not null);
+        var room = MissingMax - byLane[true].Count();
+        foreach (var task in byLane[false].Where(HasOneLoss).Take(room))
         {
             Record(task, AddWork(task), LaneStates.PhaseOf(task), task.State, task.OverAt);
         }
+
+        // Any other task would seem to have been down since its first loss.
+        static bool HasOneLoss(ClusterTask task) => !(task.Marks.DownSince > task.OverAt);
     }
 
     private static (FrameworkId, int) KeyOf(ClusterTask task) => (task.Framework.Id, task.Replica);

@@ -132,7 +132,7 @@ public sealed class TimelineHistoryTests
 
     [Theory]
     [InlineData(300, 299, 1)]
-    [InlineData(1700, 0, WorkLanes.NewWorkPerSecondMax)]
+    [InlineData(1700, 0, WorkLanes.MissingMax)]
     public void A_wide_loss_has_rows_for_tasks_that_stay_missing(int lost, int replaced, int rows)
     {
         var names = Enumerable.Range(0, lost).Select(number => $"web-{number}").ToList();
