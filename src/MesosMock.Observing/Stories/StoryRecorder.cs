@@ -255,7 +255,7 @@ internal sealed class StoryRecorder(Observers observers, Judges judges) : IInjec
         var start = new StoryStart(action, result, observers)
         {
             IsStep = repaired is not [],
-            IsAmidStory = IsFollowing,
+            IsAmidStory = NeedsTurns,
         };
         var own = start.NeedsOwnStory(entries) ? Begin(start) : null;
         Reach.AfterAction(action.Action.Info, own, repaired);

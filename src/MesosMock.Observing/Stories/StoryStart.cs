@@ -16,7 +16,7 @@ internal sealed class StoryStart(ParsedAction action, ActionResult result, Obser
 
     /// <summary>
     /// An <c>undo</c> that ends no story needs its own story only if it has affected the cluster.
-    /// The messages that it releases amid a failure belong to that one's story.
+    /// The messages that it releases amid a failure belong to the failure's story.
     /// Other repairs always need one, since programs ask for it by their number.
     /// </summary>
     public bool NeedsOwnStory(List<JournalEntry> entries)
