@@ -5,7 +5,7 @@ public sealed class BoardMoveTests
 {
     private static readonly string[] Moves = ["Up", "Down", "Left", "Right", "Home", "End"];
 
-    [SampledTheory(1, VerdictCases = 1)]
+    [SampledTheory(1, VerdictCases = 2)]
     [InlineData(5, 1, 100, 30, "Card")]
     [InlineData(12, 3, 80, 24, "Row")]
     [InlineData(24, 2, 120, 35, "Row")]

@@ -112,7 +112,7 @@ public sealed class CheckTests
                 .Where(bug => bug < DeepBugTests.First));
     }
 
-    [SampledTheory(0, VerdictCases = 1)]
+    [Theory]
     [InlineData(1, true)]
     [InlineData(2, false)]
     public async Task A_correct_service_passes_all_grading_checks_without_an_error_or_a_warning(

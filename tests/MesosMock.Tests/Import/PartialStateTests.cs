@@ -75,7 +75,7 @@ public sealed class PartialStateTests
         return kinds;
     }
 
-    [SampledTheory(0, VerdictCases = 2)]
+    [SampledTheory(0, VerdictCases = 3)]
     [MemberData(nameof(Kinds))]
     public async Task A_saved_task_runs_and_is_shown_without_any_optional_member(
         string source, string kind)

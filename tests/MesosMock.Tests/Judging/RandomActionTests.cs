@@ -55,7 +55,7 @@ public sealed class RandomActionTests
     }
 
     [SampledTheory(0, VerdictCases = 1)]
-    [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 2)]
+    [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 2)] // a short run of the next row
     [InlineData(Bug.IgnoresFailed, nameof(Damage.Lost), 14)]
     [InlineData(Bug.IgnoresLost, nameof(Damage.Lost), 9)]
     [InlineData(Bug.KeepsReplacedTasks, nameof(Damage.Twice), 6)]

@@ -8,7 +8,7 @@ public sealed class LoopLawTests(Xunit.Abstractions.ITestOutputHelper output)
 {
     [SampledTheory(1, VerdictCases = 1)]
     [InlineData(1, 2)]
-    [InlineData(3, 8)]
+    [InlineData(3, 8)] // a short run of the next row
     [InlineData(3, 30)]
     [InlineData(33, 298)]
     public async Task The_laws_of_the_loop_hold(int first, int count)
